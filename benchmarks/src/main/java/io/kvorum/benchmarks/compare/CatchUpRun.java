@@ -12,6 +12,7 @@ import io.kvorum.benchmarks.load.LoadConnections;
 import io.kvorum.benchmarks.load.Measurement;
 import io.kvorum.benchmarks.load.Workload;
 import io.kvorum.benchmarks.result.Figure;
+import io.kvorum.benchmarks.result.Rounds;
 import io.kvorum.benchmarks.result.Table;
 import io.kvorum.benchmarks.result.Trial;
 import io.kvorum.benchmarks.server.MeasuredMember;
@@ -26,7 +27,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /** What the clients of a cluster notice while a member that was away for long catches up by a snapshot. */
-public final class CatchUpRun {
+public final class CatchUpRun implements Rounds.Step<MeasuredServer> {
 
     private static final int PUTS_PER_SECOND = 200;
     private static final long POLL_MILLIS = 200;
@@ -59,18 +60,6 @@ public final class CatchUpRun {
      */
     public record Result(Measurement fill, Measurement before, Measurement during, long snapshotsSent) {
 
-        Trial.Result summary() {
-            return new Trial.Result(
-                    "catch-up",
-                    Map.of(
-                            Figure.TAKEN,
-                            during.seconds(),
-                            Figure.P99,
-                            during.milliseconds(99),
-                            Figure.P99_GROWN,
-                            p99Growth()));
-        }
-
         private double p99Growth() {
             return during.milliseconds(99) / before.milliseconds(99);
         }
@@ -88,6 +77,13 @@ public final class CatchUpRun {
         this.progress = progress;
         this.storeMebibytes = storeMebibytes;
         this.secondsBefore = secondsBefore;
+    }
+
+    @Override
+    public List<Trial.Result> measure(MeasuredServer server, int round) throws InterruptedException {
+        Measurement during = run(server).during();
+        return List.of(new Trial.Result(
+                "catch-up", Map.of(Figure.TAKEN, during.seconds(), Figure.P99, during.milliseconds(99))));
     }
 
     /** Another round begins with the store that the one before has left. */

@@ -1,6 +1,5 @@
 package io.kvorum.benchmarks.compare;
 
-
 import io.kvorum.benchmarks.load.Workload;
 import io.kvorum.benchmarks.result.Figure;
 import io.kvorum.benchmarks.result.Trial;
@@ -39,15 +38,8 @@ record ColdStart(String name, long keys, long firstPuts, long idleSeconds) imple
             double cpu = ProcessUsage.cpuSeconds(server.pids());
             TimeUnit.SECONDS.sleep(idleSeconds);
             double idle = Figure.residentMebibytes(server.pids());
-            Map<Figure, Double> figures = Figure.of(
-                    server.drive(Workload.puts(1000, 100, keys), firstPuts, 600),
-                    Figure.RATE,
-                    Figure.P99,
-                    Figure.SLOWEST,
-                    Figure.CPU,
-                    Figure.FAILURES,
-                    Figure.STOLEN,
-                    Figure.OTHERS);
+            Map<Figure, Double> figures = Figure.of(server.drive(Workload.puts(1000, 100, keys), firstPuts, 600));
+            figures.keySet().removeAll(List.of(Figure.P50, Figure.P999, Figure.LONGEST_GAP, Figure.RESIDENT));
             figures.put(Figure.FIRST_PUT, answered);
             figures.put(Figure.FIRST_PUT_CPU, cpu);
             figures.put(Figure.IDLE, idle);

@@ -249,7 +249,8 @@ final class Compare implements Callable<Integer> {
     private final PrintWriter progress = new PrintWriter(System.err, true);
 
     public static void main(String[] arguments) {
-        System.exit(new CommandLine(new Compare()).execute(arguments));
+        CommandLine command = new CommandLine(new Compare()).setCaseInsensitiveEnumValuesAllowed(true);
+        System.exit(command.execute(arguments));
     }
 
     @Override
@@ -323,24 +324,16 @@ final class Compare implements Callable<Integer> {
                 server.drive(Workload.puts(6, 3, 1_000), Long.MAX_VALUE, warmup);
             }
             Failover failover = new Failover(electionTimeoutMilliseconds, freeze, failoverPlot != null);
-            turns.run(
-                    failoverRounds,
-                    List.of((server, round) -> List.of(failover.round(server).summary())));
+            turns.run(failoverRounds, List.of(failover));
             System.out.print(failover.table());
             if (failoverPlot != null) {
                 Files.writeString(failoverPlot, failover.svg());
             }
         }
         if (catchUpMebibytes > 0) {
-            CatchUpRun catchUp = new CatchUpRun(
-                    catchUpMebibytes,
-                    Workload.largeFill(CATCH_UP_VALUE_BYTES),
-                    CATCH_UP_VALUE_BYTES,
-                    seconds,
-                    progress);
-            turns.run(
-                    rounds,
-                    List.of((server, round) -> List.of(catchUp.run(server).summary())));
+            Workload fill = Workload.largeFill(CATCH_UP_VALUE_BYTES);
+            CatchUpRun catchUp = new CatchUpRun(catchUpMebibytes, fill, CATCH_UP_VALUE_BYTES, seconds, progress);
+            turns.run(rounds, List.of(catchUp));
             System.out.print(catchUp.table());
         }
         if (slowSyncMilliseconds > 0) {
@@ -349,7 +342,7 @@ final class Compare implements Callable<Integer> {
     }
 
     private void print(String table, List<Goal> targets, Comparison comparison) {
-        System.out.print(table + (goals ? new Verdict(targets).of(comparison) : ""));
+        System.out.print(table + (goals ? Goal.verdicts(targets, comparison) : ""));
     }
 
     private List<MeasuredServer> start(List<ServerCommand> commands, Closer closer) {

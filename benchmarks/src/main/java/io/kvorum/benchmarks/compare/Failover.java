@@ -10,6 +10,7 @@ import io.kvorum.benchmarks.plot.LineCharts.Chart;
 import io.kvorum.benchmarks.plot.LineCharts.Point;
 import io.kvorum.benchmarks.result.Comparison;
 import io.kvorum.benchmarks.result.Figure;
+import io.kvorum.benchmarks.result.Rounds;
 import io.kvorum.benchmarks.result.Table;
 import io.kvorum.benchmarks.result.Trial;
 import io.kvorum.benchmarks.server.MeasuredMember;
@@ -29,7 +30,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /** Measures the puts at the surviving members while the leader crashes or freezes. */
-final class Failover {
+final class Failover implements Rounds.Step<MeasuredServer> {
     private static final long SECONDS_BEFORE = 1;
     private static final long MILLIS_AFTER = 200;
     private static final long WRITE_SECONDS_MAX = 60;
@@ -47,9 +48,6 @@ final class Failover {
      * @param puts completes later than the round if puts hang until their timeout
      */
     record Round(double milliseconds, double stolenPercent, CompletableFuture<List<Put>> puts) {
-        Trial.Result summary() {
-            return new Trial.Result("failover", Map.of(Figure.LONGEST_GAP, milliseconds, Figure.STOLEN, stolenPercent));
-        }
 
         long failedPuts() {
             return puts.join().stream().filter(put -> !put.succeeded()).count();
@@ -68,6 +66,13 @@ final class Failover {
         this.electionTimeoutMilliseconds = electionTimeoutMilliseconds;
         this.freeze = freeze;
         this.observedMillisMin = plotted ? 2 * electionTimeoutMilliseconds : 0;
+    }
+
+    @Override
+    public List<Trial.Result> measure(MeasuredServer server, int number) throws InterruptedException, IOException {
+        Round round = round(server);
+        return List.of(new Trial.Result(
+                "failover", Map.of(Figure.TAKEN, round.milliseconds / 1e3, Figure.STOLEN, round.stolenPercent)));
     }
 
     /** Makes the leader fail under load, and restarts it when writes have resumed. */

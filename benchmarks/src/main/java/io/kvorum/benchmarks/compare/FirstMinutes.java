@@ -96,11 +96,10 @@ record FirstMinutes(LoadGenerator generator, List<Scenario> scenarios) implement
         long launched = System.nanoTime();
         try (MeasuredServer server = command.withMembers(scenario.members).start()) {
             double startSeconds = (System.nanoTime() - launched) / 1e9;
-            List<Load> loads = loads(scenario);
-            for (Load warmUp : loads.subList(0, loads.size() - 1)) {
-                warmUp.on(server);
+            Map<Figure, Double> figures = Map.of();
+            for (Load load : loads(scenario)) {
+                figures = load.on(server);
             }
-            Map<Figure, Double> figures = loads.get(loads.size() - 1).on(server);
             figures.keySet().retainAll(REPORTED);
             figures.put(Figure.FIRST_PUT, startSeconds);
             // The data is discarded, and the last members of a cluster take seconds to stop gracefully.

@@ -6,10 +6,7 @@ import io.kvorum.benchmarks.load.LoadConnections;
 import io.kvorum.benchmarks.load.Measurement;
 import io.kvorum.benchmarks.load.Workload;
 import io.kvorum.benchmarks.result.Figure;
-import io.kvorum.benchmarks.result.Trial;
 import io.kvorum.benchmarks.server.MeasuredServer;
-import io.kvorum.benchmarks.server.ServerCommand;
-import java.io.PrintWriter;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
@@ -21,7 +18,7 @@ import java.util.function.BooleanSupplier;
  *
  * @param quietSeconds how long the puts go on before the work begins
  */
-record FullStore(Work work, int storeMebibytes, double quietSeconds) implements Trial {
+record FullStore(Work work, int storeMebibytes, double quietSeconds) implements ServerTrial {
     private static final int VALUE_BYTES = 4096;
     private static final int PUTS_PER_SECOND = 200;
     private static final int WORK_SECONDS_MAX = 600;
@@ -39,18 +36,15 @@ record FullStore(Work work, int storeMebibytes, double quietSeconds) implements 
     }
 
     @Override
-    public List<Result> measure(ServerCommand command, PrintWriter progress) throws InterruptedException {
-        try (MeasuredServer server = command.start();
-                LoadConnections connections = server.connect(8);
-                LoadConnections first =
-                        new LoadConnections(server.members().get(0).address(), 1)) {
-            BlockingClient maintenance = new BlockingClient(first.of(0), WORK_SECONDS_MAX);
+    public List<Result> measure(MeasuredServer server) throws InterruptedException {
+        try (LoadConnections connections = server.connect(8)) {
             Driver driver = new Driver(connections, server.pids());
             driver.closedLoop(Workload.largeFill(VALUE_BYTES), storeMebibytes * 1_048_576L / VALUE_BYTES, 3600);
             long quietEnd = System.nanoTime() + (long) (quietSeconds * 1e9);
             Measurement quiet = puts(driver, () -> System.nanoTime() < quietEnd);
 
-            FutureTask<Double> working = new FutureTask<>(() -> work(maintenance));
+            FutureTask<Double> working =
+                    new FutureTask<>(() -> server.addresses().get(0).call(WORK_SECONDS_MAX, this::work));
             new Thread(working, name()).start();
             Measurement during = puts(driver, () -> !working.isDone());
             Map<Figure, Double> figures = told(during);

@@ -7,10 +7,7 @@ import io.kvorum.benchmarks.load.LoadConnections;
 import io.kvorum.benchmarks.load.Measurement;
 import io.kvorum.benchmarks.load.Workload;
 import io.kvorum.benchmarks.result.Figure;
-import io.kvorum.benchmarks.result.Trial;
 import io.kvorum.benchmarks.server.MeasuredServer;
-import io.kvorum.benchmarks.server.ServerCommand;
-import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -23,7 +20,7 @@ import java.util.Objects;
  * @param sizes numbers of keys, ascending
  * @param seconds the duration of each workload
  */
-record GrowingStore(List<Long> sizes, double seconds) implements Trial {
+record GrowingStore(List<Long> sizes, double seconds) implements ServerTrial {
     private static final int FILL_SECONDS_MAX = 7200;
     private static final int RANGE_KEYS = 10_000;
 
@@ -44,35 +41,33 @@ record GrowingStore(List<Long> sizes, double seconds) implements Trial {
     }
 
     @Override
-    public List<Result> measure(ServerCommand command, PrintWriter progress) throws InterruptedException {
-        try (MeasuredServer server = command.start()) {
-            server.drive(Workload.rangeFill(), RANGE_KEYS + 1L, FILL_SECONDS_MAX);
-            List<Result> results = new ArrayList<>();
-            long stored = 0;
-            double firstRate = 0;
-            for (long size : sizes) {
-                long batches = Workload.batchesFor(size - stored);
-                Measurement filling = server.drive(Workload.batchFill(stored, size), batches, FILL_SECONDS_MAX);
-                stored = size;
-                String suffix = label(size);
-                results.add(new Result("fill" + suffix, figuresOf(filling)));
-                results.add(new Result("get1000" + suffix, load(server, Workload.bulkGets(1000, 100, size))));
-                results.add(new Result("range10000" + suffix, load(server, Workload.ranges(8, 4))));
-                Map<Figure, Double> puts = load(server, Workload.puts(1000, 100, PUT_KEYS));
-                double rate = Objects.requireNonNull(puts.get(Figure.RATE));
-                if (firstRate > 0) {
-                    puts.put(Figure.RATE_GROWN, rate / firstRate);
-                } else {
-                    firstRate = rate;
-                }
-                results.add(new Result("put1000" + suffix, puts));
-                results.add(new Result("put1" + suffix, load(server, Workload.puts(1, 1, PUT_KEYS))));
-                results.add(new Result("member" + suffix, measureMember(server)));
+    public List<Result> measure(MeasuredServer server) throws InterruptedException {
+        server.drive(Workload.rangeFill(), RANGE_KEYS + 1L, FILL_SECONDS_MAX);
+        List<Result> results = new ArrayList<>();
+        long stored = 0;
+        double firstRate = 0;
+        for (long size : sizes) {
+            long batches = Workload.batchesFor(size - stored);
+            Measurement filling = server.drive(Workload.batchFill(stored, size), batches, FILL_SECONDS_MAX);
+            stored = size;
+            String suffix = label(size);
+            results.add(new Result("fill" + suffix, figuresOf(filling)));
+            results.add(new Result("get1000" + suffix, load(server, Workload.bulkGets(1000, 100, size))));
+            results.add(new Result("range10000" + suffix, load(server, Workload.ranges(8, 4))));
+            Map<Figure, Double> puts = load(server, Workload.puts(1000, 100, PUT_KEYS));
+            double rate = Objects.requireNonNull(puts.get(Figure.RATE));
+            if (firstRate > 0) {
+                puts.put(Figure.RATE_GROWN, rate / firstRate);
+            } else {
+                firstRate = rate;
             }
-            // At the end only, since the history of these puts would stay in the larger stores.
-            results.add(new Result("scattered" + label(stored), scattered(server, stored)));
-            return results;
+            results.add(new Result("put1000" + suffix, puts));
+            results.add(new Result("put1" + suffix, load(server, Workload.puts(1, 1, PUT_KEYS))));
+            results.add(new Result("member" + suffix, measureMember(server)));
         }
+        // At the end only, since the history of these puts would stay in the larger stores.
+        results.add(new Result("scattered" + label(stored), scattered(server, stored)));
+        return results;
     }
 
     private static String label(long size) {

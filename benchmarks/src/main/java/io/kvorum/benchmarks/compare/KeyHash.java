@@ -4,15 +4,12 @@ import com.google.common.math.Quantiles;
 import io.kvorum.benchmarks.load.BlockingClient;
 import io.kvorum.benchmarks.load.Workload;
 import io.kvorum.benchmarks.result.Figure;
-import io.kvorum.benchmarks.result.Trial;
 import io.kvorum.benchmarks.server.MeasuredServer;
-import io.kvorum.benchmarks.server.ServerCommand;
-import java.io.PrintWriter;
 import java.util.List;
 import java.util.Map;
 
 /** How long a member takes to hash all its keys, as operators do to compare members. */
-record KeyHash(long keys) implements Trial {
+record KeyHash(long keys) implements ServerTrial {
     private static final int CALLS = 3;
     private static final int CALL_SECONDS_MAX = 600;
 
@@ -22,12 +19,10 @@ record KeyHash(long keys) implements Trial {
     }
 
     @Override
-    public List<Result> measure(ServerCommand command, PrintWriter progress) throws InterruptedException {
-        try (MeasuredServer server = command.start()) {
-            server.drive(Workload.bulkFill(), keys, 3600);
-            double seconds = server.addresses().get(0).call(CALL_SECONDS_MAX, KeyHash::medianSeconds);
-            return List.of(new Result(name(), Map.of(Figure.TAKEN, seconds)));
-        }
+    public List<Result> measure(MeasuredServer server) throws InterruptedException {
+        server.drive(Workload.bulkFill(), keys, 3600);
+        double seconds = server.addresses().get(0).call(CALL_SECONDS_MAX, KeyHash::medianSeconds);
+        return List.of(new Result(name(), Map.of(Figure.TAKEN, seconds)));
     }
 
     private static double medianSeconds(BlockingClient client) {

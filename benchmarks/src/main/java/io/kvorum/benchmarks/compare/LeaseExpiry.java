@@ -1,10 +1,7 @@
 package io.kvorum.benchmarks.compare;
 
 import io.kvorum.benchmarks.result.Figure;
-import io.kvorum.benchmarks.result.Trial;
 import io.kvorum.benchmarks.server.MeasuredServer;
-import io.kvorum.benchmarks.server.ServerCommand;
-import java.io.PrintWriter;
 import java.util.List;
 import java.util.Map;
 
@@ -13,23 +10,21 @@ import java.util.Map;
  *
  * @param secondsMax after which the remaining leases are counted instead
  */
-record LeaseExpiry(long leases, double secondsMax) implements Trial {
+record LeaseExpiry(long leases, double secondsMax) implements ServerTrial {
     @Override
     public String name() {
         return "lease-expiry";
     }
 
     @Override
-    public List<Result> measure(ServerCommand command, PrintWriter progress) throws InterruptedException {
-        try (MeasuredServer server = command.start()) {
-            DueLeases.Expiry expiry =
-                    server.supervise(() -> DueLeases.grant(server, leases).awaitExpiry(secondsMax));
-            Map<Figure, Double> figures = figures(expiry);
-            long expired = leases - expiry.left();
-            figures.put(Figure.RATE, expired / expiry.seconds());
-            figures.put(Figure.CPU, expiry.puts().usage().cpuSeconds() * 1e6 / Math.max(1, expired));
-            return List.of(new Result(name(), figures));
-        }
+    public List<Result> measure(MeasuredServer server) throws InterruptedException {
+        DueLeases.Expiry expiry =
+                server.supervise(() -> DueLeases.grant(server, leases).awaitExpiry(secondsMax));
+        Map<Figure, Double> figures = figures(expiry);
+        long expired = leases - expiry.left();
+        figures.put(Figure.RATE, expired / expiry.seconds());
+        figures.put(Figure.CPU, expiry.puts().usage().cpuSeconds() * 1e6 / Math.max(1, expired));
+        return List.of(new Result(name(), figures));
     }
 
     static Map<Figure, Double> figures(DueLeases.Expiry expiry) {

@@ -1,16 +1,12 @@
 package io.kvorum.benchmarks.compare;
 
-import io.kvorum.benchmarks.load.BlockingClient;
 import io.kvorum.benchmarks.load.ClientAddress;
 import io.kvorum.benchmarks.load.LeaseRenewer;
 import io.kvorum.benchmarks.load.LeasedKeys;
 import io.kvorum.benchmarks.load.LoadConnections;
 import io.kvorum.benchmarks.result.Figure;
-import io.kvorum.benchmarks.result.Trial;
 import io.kvorum.benchmarks.server.MeasuredMember;
 import io.kvorum.benchmarks.server.MeasuredServer;
-import io.kvorum.benchmarks.server.ServerCommand;
-import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +19,7 @@ import java.util.concurrent.TimeUnit;
  * @param leases the number of renewed leases, and of due ones in each expiry
  * @param secondsMax after which the remaining leases of the second expiry are counted instead
  */
-record RenewingLeases(long leases, double secondsMax) implements Trial {
+record RenewingLeases(long leases, double secondsMax) implements ServerTrial {
     /** The default of a session in etcd's Go client. */
     private static final long TTL_SECONDS = 60;
 
@@ -41,13 +37,11 @@ record RenewingLeases(long leases, double secondsMax) implements Trial {
     }
 
     @Override
-    public List<Result> measure(ServerCommand command, PrintWriter progress) throws InterruptedException {
-        try (MeasuredServer server = command.start()) {
-            return List.of(new Result(name(), server.supervise(() -> measure(server))));
-        }
+    public List<Result> measure(MeasuredServer server) throws InterruptedException {
+        return List.of(new Result(name(), server.supervise(() -> measureRenewals(server))));
     }
 
-    private Map<Figure, Double> measure(MeasuredServer server) throws InterruptedException {
+    private Map<Figure, Double> measureRenewals(MeasuredServer server) throws InterruptedException {
         List<ClientAddress> members = server.addresses();
         List<LeasedKeys> sets = new ArrayList<>();
         List<LeaseRenewer> renewers = new ArrayList<>();
@@ -78,12 +72,11 @@ record RenewingLeases(long leases, double secondsMax) implements Trial {
         Map<Figure, Double> figures =
                 LeaseExpiry.figures(DueLeases.grant(server, leases).awaitExpiry(secondsMax));
         TimeUnit.NANOSECONDS.sleep(unrenewedWouldExpire - System.nanoTime());
-        try (LoadConnections reader = server.connectToLeader(1)) {
-            BlockingClient client = new BlockingClient(reader.of(0), 60);
-            long kept =
-                    renewed.stream().mapToLong(set -> set.countExisting(client)).sum();
-            figures.put(Figure.LEASES_LOST, (double) (leases - kept));
-        }
+        ClientAddress leader = server.awaitLeader().address();
+        long kept = renewed.stream()
+                .mapToLong(set -> leader.call(60, set::countExisting))
+                .sum();
+        figures.put(Figure.LEASES_LOST, (double) (leases - kept));
         return figures;
     }
 

@@ -6,11 +6,8 @@ import io.kvorum.benchmarks.load.Measurement;
 import io.kvorum.benchmarks.load.Workload;
 import io.kvorum.benchmarks.result.Comparison;
 import io.kvorum.benchmarks.result.Figure;
-import io.kvorum.benchmarks.result.Trial;
 import io.kvorum.benchmarks.server.MeasuredMember;
 import io.kvorum.benchmarks.server.MeasuredServer;
-import io.kvorum.benchmarks.server.ServerCommand;
-import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -24,9 +21,8 @@ import java.util.concurrent.TimeUnit;
  * @param warmup seconds of load before the clients that count come
  * @param calmSeconds how long these put before the first restart, and after the last
  */
-record RollingRestart(double warmup, long calmSeconds) implements Trial {
+record RollingRestart(double warmup, long calmSeconds) implements ServerTrial {
     private static final int PUTS_PER_SECOND = 200;
-    private static final int CLIENTS = 8;
 
     @Override
     public String name() {
@@ -40,29 +36,20 @@ record RollingRestart(double warmup, long calmSeconds) implements Trial {
     }
 
     @Override
-    public List<Result> measure(ServerCommand command, PrintWriter progress) throws InterruptedException {
-        try (MeasuredServer server = command.start()) {
-            server.drive(Workload.puts(300, 30, 1_000), Long.MAX_VALUE, warmup);
-            FutureTask<List<Double>> restarts = new FutureTask<>(() -> restartAll(server));
-            try (LoadConnections clients = LoadConnections.overAll(server.addresses(), CLIENTS)) {
-                new Thread(restarts, "rolling restart").start();
-                // The processes change: there is no CPU time to be told.
-                Measurement puts = new Driver(clients, List.of())
-                        .openLoop(Workload.puts(CLIENTS, CLIENTS, 1_000), PUTS_PER_SECOND, n -> !restarts.isDone());
-                Map<Figure, Double> figures = Figure.of(
-                        puts,
-                        Figure.P50,
-                        Figure.P99,
-                        Figure.P999,
-                        Figure.SLOWEST,
-                        Figure.LONGEST_GAP,
-                        Figure.FAILURES,
-                        Figure.STOLEN);
-                figures.put(Figure.RESTART, Comparison.median(restarts.get(), Double::doubleValue));
-                return List.of(new Result(name(), figures));
-            } catch (ExecutionException failure) {
-                throw new IllegalStateException("a member was not restarted", failure.getCause());
-            }
+    public List<Result> measure(MeasuredServer server) throws InterruptedException {
+        server.drive(Workload.puts(300, 30, 1_000), Long.MAX_VALUE, warmup);
+        FutureTask<List<Double>> restarts = new FutureTask<>(() -> restartAll(server));
+        try (LoadConnections clients = server.connect(server.members().size())) {
+            new Thread(restarts, "rolling restart").start();
+            // The processes change: there is no CPU time to be told.
+            Measurement puts = new Driver(clients, List.of())
+                    .roundRobin(Workload.puts(1, 1, 1_000), PUTS_PER_SECOND, n -> !restarts.isDone());
+            Map<Figure, Double> figures = Figure.of(puts);
+            figures.keySet().removeAll(List.of(Figure.RATE, Figure.CPU, Figure.RESIDENT, Figure.OTHERS));
+            figures.put(Figure.RESTART, Comparison.median(restarts.get(), Double::doubleValue));
+            return List.of(new Result(name(), figures));
+        } catch (ExecutionException failure) {
+            throw new IllegalStateException("a member was not restarted", failure.getCause());
         }
     }
 

@@ -36,19 +36,13 @@ record SettledClusters(EtcdBenchmark tool, Collection<Selectable> selected, Prin
 
     private static final int MEMBERS = 3;
     private static final List<Figure> RATES = List.of(Figure.RATE, Figure.P99, Figure.FAILURES);
-    private static final List<Figure> LATENCIES = List.of(Figure.P50, Figure.P99, Figure.FAILURES);
+    private static final List<Figure> LATENCIES = List.of(Figure.P50, Figure.P99, Figure.SLOWEST, Figure.FAILURES);
 
     /** Each needs clusters of its own. */
     enum Network {
         PLAIN,
         TLS,
-        DELAYED;
-
-        /** The name on the command line. */
-        @Override
-        public String toString() {
-            return name().toLowerCase(Locale.ROOT);
-        }
+        DELAYED
     }
 
     /** The workloads, for the command line. */

@@ -63,7 +63,9 @@ record Tenfold(List<String> names, double scale, PrintWriter progress) {
             // compiler.
             List<MeasuredServer> warm = new ArrayList<>();
             for (MeasuredServer server : servers) {
-                if (attempt(name, server, failures, () -> warmUp(operation(name, server), server))) {
+                Operation operation = operation(name, server);
+                int size = scaled(operation.usualSize());
+                if (attempt(name, server, failures, () -> timings(operation, server, size, WARM_UP_SECONDS))) {
                     warm.add(server);
                 }
             }
@@ -89,10 +91,6 @@ record Tenfold(List<String> names, double scale, PrintWriter progress) {
             failures.add(name + " on " + server.name());
             return false;
         }
-    }
-
-    private void warmUp(Operation operation, MeasuredServer server) throws InterruptedException {
-        timings(operation, server, scaled(operation.usualSize()), WARM_UP_SECONDS);
     }
 
     private void measure(Operation operation, MeasuredServer server, GrowthTable table) throws InterruptedException {

@@ -30,11 +30,6 @@ public final class FullDiskCheck implements Check {
     }
 
     @Override
-    public String title() {
-        return "Full disk";
-    }
-
-    @Override
     public Section run(Subject subject, Consumer<String> progress) throws IOException, InterruptedException {
         Optional<String> obstacle = PrivateMounts.obstacle(List.of());
         if (obstacle.isPresent()) {

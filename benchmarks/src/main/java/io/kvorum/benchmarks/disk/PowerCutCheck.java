@@ -1,5 +1,7 @@
 package io.kvorum.benchmarks.disk;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
 import io.kvorum.benchmarks.disk.CutSeries.Activity;
 import io.kvorum.benchmarks.report.model.Check;
 import io.kvorum.benchmarks.report.model.Configuration;
@@ -75,15 +77,10 @@ public final class PowerCutCheck implements Check {
     }
 
     @Override
-    public String title() {
-        return "Power cuts";
-    }
-
-    @Override
     public void configure() {
-        Check.require(cuts == null || cuts >= 1, "--cuts must be at least 1");
-        Check.require(snapshotCuts >= 0, "--snapshot-cuts must not be negative");
-        Check.require(!fileSystems.isEmpty(), "--file-systems must not be empty");
+        checkArgument(cuts == null || cuts >= 1, "--cuts must be at least 1");
+        checkArgument(snapshotCuts >= 0, "--snapshot-cuts must not be negative");
+        checkArgument(!fileSystems.isEmpty(), "--file-systems must not be empty");
     }
 
     @Override

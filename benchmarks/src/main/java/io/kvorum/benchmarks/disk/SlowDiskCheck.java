@@ -29,11 +29,6 @@ public final class SlowDiskCheck implements Check {
     }
 
     @Override
-    public String title() {
-        return "Slow disk";
-    }
-
-    @Override
     public Section run(Subject subject, Consumer<String> progress) throws InterruptedException {
         List<Section.Failure> failures = new ArrayList<>();
         List<Gap> gaps = new ArrayList<>();

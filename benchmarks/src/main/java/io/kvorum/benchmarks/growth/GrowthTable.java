@@ -1,9 +1,9 @@
 package io.kvorum.benchmarks.growth;
 
+import static io.kvorum.benchmarks.result.Table.rounded;
+
 import io.kvorum.benchmarks.growth.Stopwatch.Timing;
 import io.kvorum.benchmarks.result.Table;
-import java.math.BigDecimal;
-import java.math.MathContext;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,8 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The times of each server at both sizes, and the ratio of the first server's time at the larger size to that of each other server. */
 public final class GrowthTable {
-    private static final MathContext THREE_DIGITS = new MathContext(3);
-    private static final MathContext TWO_DIGITS = new MathContext(2);
+
     private static final String MISSING = "failed";
 
     private record Row(String title, int usualSize, int largeSize) {}
@@ -63,16 +62,12 @@ public final class GrowthTable {
     private static String ratio(@Nullable Growth first, @Nullable Growth other) {
         return first == null || other == null
                 ? ""
-                : rounded(first.large.milliseconds() / other.large.milliseconds(), TWO_DIGITS);
+                : rounded(first.large.milliseconds() / other.large.milliseconds(), 2);
     }
 
     /** CPU time is counted in ticks, so it can be 0. */
     private static String change(double usual, double large) {
-        return rounded(usual, THREE_DIGITS) + " → " + rounded(large, THREE_DIGITS)
-                + (usual == 0 ? "" : " (×" + rounded(large / usual, TWO_DIGITS) + ")");
-    }
-
-    private static String rounded(double number, MathContext digits) {
-        return BigDecimal.valueOf(number).round(digits).stripTrailingZeros().toPlainString();
+        return rounded(usual, 3) + " → " + rounded(large, 3)
+                + (usual == 0 ? "" : " (×" + rounded(large / usual, 2) + ")");
     }
 }

@@ -12,12 +12,12 @@ import io.kvorum.benchmarks.load.RawCalls;
 import io.kvorum.benchmarks.load.Workload;
 import java.util.HexFormat;
 import java.util.Objects;
-import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.IntFunction;
+import java.util.function.LongFunction;
 
 /** One run of an operation on one server: its connections, its own range of keys, and its stopwatch. */
 public final class Session implements AutoCloseable {
@@ -25,6 +25,7 @@ public final class Session implements AutoCloseable {
 
     private static final int CONNECTIONS = 10;
     private static final int CALLS_IN_FLIGHT = 100;
+    private static final LongFunction<ByteString> VALUES = Workload.values();
     private static final AtomicInteger SESSIONS = new AtomicInteger();
 
     private final String prefix = "growth/" + SESSIONS.incrementAndGet();
@@ -91,9 +92,7 @@ public final class Session implements AutoCloseable {
     }
 
     private PutRequest.Builder putOf(int key) {
-        byte[] value = new byte[Workload.VALUE_BYTES];
-        new SplittableRandom(key).nextBytes(value);
-        return PutRequest.newBuilder().setKey(key(key)).setValue(ByteString.copyFrom(value));
+        return PutRequest.newBuilder().setKey(key(key)).setValue(VALUES.apply(key));
     }
 
     /** Makes calls with the numbers from 0 on, a hundred at a time, and waits for all. Stops at the first failure. */

@@ -3,21 +3,15 @@ package io.kvorum.benchmarks.http;
 /** A way to wait for the next change of a key on a connection of its own. */
 public enum Waiting {
     /** {@code ?wait=true} of the v2 API: the headers come at once, the event is the first line. */
-    V2(0),
+    V2,
     /** A watch through the JSON gateway: the first line says that it was created, the event is the second. */
-    GATEWAY(1);
+    GATEWAY;
 
     private static final String KEY = "awaited-key";
 
-    private final int linesBefore;
-
-    Waiting(int linesBefore) {
-        this.linesBefore = linesBefore;
-    }
-
     /** How many lines come before the event. */
     int linesBefore() {
-        return linesBefore;
+        return this == V2 ? 0 : 1;
     }
 
     byte[] request() {

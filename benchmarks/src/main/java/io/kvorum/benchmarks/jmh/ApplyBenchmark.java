@@ -61,7 +61,7 @@ public class ApplyBenchmark extends Microbenchmark {
     @OperationsPerInvocation(BATCH)
     public void insert() {
         for (int i = 0; i < BATCH; i++) {
-            batch.addPut(EntryBatch.key(next++));
+            batch.addPut(Workload.key(next++));
         }
         apply();
     }
@@ -87,6 +87,6 @@ public class ApplyBenchmark extends Microbenchmark {
     }
 
     private ByteString existing() {
-        return EntryBatch.key(Workload.mix(++next) % keys);
+        return Workload.key(Workload.mix(++next) % keys);
     }
 }

@@ -1,6 +1,5 @@
 package io.kvorum.benchmarks.jmh;
 
-import com.google.protobuf.ByteString;
 import io.kvorum.benchmarks.server.StorageParts;
 import io.kvorum.engine.Engine;
 import io.kvorum.engine.config.Authentication;
@@ -28,9 +27,9 @@ import java.util.Optional;
 final class BareEngine {
     private static final MemberId SELF = new MemberId(1);
 
-    private final InlineRuntime runtime = new InlineRuntime(Path.of("."));
+    final InlineRuntime runtime = new InlineRuntime(Path.of("."));
     private final Engine engine;
-    private final EntryBatch batch = new EntryBatch();
+    final EntryBatch batch = new EntryBatch();
 
     BareEngine() {
         engine = new Engine(
@@ -63,27 +62,13 @@ final class BareEngine {
         engine.machine().onLeading(EntryBatch.TERM);
     }
 
-    /** Adds a put to the next batch. */
-    void addPut(ByteString key) {
-        batch.addPut(key);
-    }
-
     /** Applies what was added, and lets everything run that follows from it. */
     void apply() {
         runtime.run(engine.machine().lane(), () -> engine.machine().apply(batch.entries()));
         batch.clear();
     }
 
-    /** Stores keys {@code 0} to {@code count}, excluded. */
-    void fill(int count) {
-        batch.fill(count, this::apply);
-    }
-
     <S> S service(Class<S> type) {
         return engine.services().find(type).orElseThrow();
-    }
-
-    void drain() {
-        runtime.drain();
     }
 }

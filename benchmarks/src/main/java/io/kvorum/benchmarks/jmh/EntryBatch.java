@@ -3,34 +3,27 @@ package io.kvorum.benchmarks.jmh;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
 import io.kvorum.api.etcdserverpb.PutRequest;
+import io.kvorum.benchmarks.load.Workload;
 import io.kvorum.spi.Bytes;
 import io.kvorum.spi.consensus.CommittedEntry;
 import io.kvorum.state.access.Caller;
 import io.kvorum.state.command.Command;
 import io.kvorum.state.command.Operation;
 import io.kvorum.state.command.Operations;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.SplittableRandom;
 
 /** Entries of a log, in batches as consensus delivers them. */
 final class EntryBatch {
-    static final int VALUE_BYTES = 256;
+
     static final long TERM = 1;
 
     // Commands originate from another member, so no local caller waits for their responses.
     private static final long ORIGIN = 2;
 
     private final List<CommittedEntry> entries = new ArrayList<>();
-    private final ByteString value;
+    private final ByteString value = Workload.values().apply(0);
     private long index;
-
-    EntryBatch() {
-        byte[] bytes = new byte[VALUE_BYTES];
-        new SplittableRandom(42).nextBytes(bytes);
-        value = ByteString.copyFrom(bytes);
-    }
 
     /** Index of the last entry. */
     long index() {
@@ -70,16 +63,10 @@ final class EntryBatch {
     /** Adds puts of keys {@code 0} to {@code count - 1}, and runs {@code apply} after each batch. */
     void fill(int count, Runnable apply) {
         for (int n = 0; n < count; n++) {
-            addPut(key(n));
+            addPut(Workload.key(n));
             if (n % 1_000 == 999 || n == count - 1) {
                 apply.run();
             }
         }
-    }
-
-    /** A key of 8 bytes. */
-    static ByteString key(long number) {
-        return ByteString.copyFrom(
-                ByteBuffer.allocate(Long.BYTES).putLong(number).flip());
     }
 }

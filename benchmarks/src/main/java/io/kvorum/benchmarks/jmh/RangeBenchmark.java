@@ -8,6 +8,7 @@ import io.kvorum.api.RequestContext;
 import io.kvorum.api.answer.RangeAnswer;
 import io.kvorum.api.error.KvorumException;
 import io.kvorum.api.etcdserverpb.RangeRequest;
+import io.kvorum.benchmarks.load.Workload;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import org.openjdk.jmh.annotations.Benchmark;
@@ -29,7 +30,7 @@ public class RangeBenchmark extends Microbenchmark {
     @Setup
     public void fill() {
         engine = new BareEngine();
-        engine.fill(rows);
+        engine.batch.fill(rows, engine::apply);
         kv = engine.service(Kv.class);
         context = RequestContext.background(Runnable::run);
         ByteString all = ByteString.copyFrom(new byte[1]);
@@ -45,8 +46,8 @@ public class RangeBenchmark extends Microbenchmark {
     public long range() {
         reply.bytes = 0;
         kv.range(context, request, reply);
-        engine.drain();
-        if (reply.bytes < (long) rows * EntryBatch.VALUE_BYTES) {
+        engine.runtime.drain();
+        if (reply.bytes < (long) rows * Workload.VALUE_BYTES) {
             throw new IllegalStateException("an answer of " + reply.bytes + " bytes for " + rows + " rows");
         }
         return reply.bytes;

@@ -3,6 +3,8 @@ package io.kvorum.benchmarks.jmh;
 import com.google.common.base.Preconditions;
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
+import com.google.common.primitives.Longs;
+import io.kvorum.benchmarks.load.Workload;
 import io.kvorum.benchmarks.server.StorageParts;
 import io.kvorum.spi.Bytes;
 import io.kvorum.spi.runtime.Lane;
@@ -12,7 +14,6 @@ import io.kvorum.spi.storage.RowCursor;
 import io.kvorum.spi.storage.StorageBackend;
 import io.kvorum.spi.storage.WriteBatch;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -39,11 +40,12 @@ public class StorageBenchmark extends Microbenchmark {
 
     private final WriteBatch batch = new WriteBatch();
     private final SplittableRandom random = new SplittableRandom(7);
+    private final Bytes value = Bytes.wrap(Workload.values().apply(0).toByteArray());
     private Path directory;
     private InlineRuntime runtime;
     private Lane writer;
     private StorageBackend backend;
-    private Bytes value;
+
     private long next;
 
     @Setup(Level.Iteration)
@@ -51,9 +53,7 @@ public class StorageBenchmark extends Microbenchmark {
         directory = Files.createTempDirectory("kvorum-storage-benchmark-");
         runtime = new InlineRuntime(directory);
         writer = runtime.node.lane("apply", 16);
-        byte[] bytes = new byte[EntryBatch.VALUE_BYTES];
-        random.nextBytes(bytes);
-        value = Bytes.wrap(bytes);
+
         backend = StorageParts.open(storage, runtime.node, List.of(ROWS));
         next = 0;
         while (next < rows) {
@@ -113,6 +113,6 @@ public class StorageBenchmark extends Microbenchmark {
     }
 
     private static Bytes key(long number) {
-        return Bytes.wrap(ByteBuffer.allocate(Long.BYTES).putLong(number).array());
+        return Bytes.wrap(Longs.toByteArray(number));
     }
 }

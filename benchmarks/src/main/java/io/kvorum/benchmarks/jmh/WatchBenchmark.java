@@ -1,5 +1,6 @@
 package io.kvorum.benchmarks.jmh;
 
+import com.google.common.base.Preconditions;
 import com.google.protobuf.ByteString;
 import io.kvorum.api.RequestContext;
 import io.kvorum.api.Sink;
@@ -9,6 +10,7 @@ import io.kvorum.api.answer.WatchAnswer;
 import io.kvorum.api.error.KvorumException;
 import io.kvorum.api.etcdserverpb.WatchCreateRequest;
 import io.kvorum.api.etcdserverpb.WatchRequest;
+import io.kvorum.benchmarks.load.Workload;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.Level;
 import org.openjdk.jmh.annotations.Param;
@@ -16,7 +18,7 @@ import org.openjdk.jmh.annotations.Setup;
 
 /** Time of one put whose event goes to many watchers, until the last of their sinks has it. */
 public class WatchBenchmark extends Microbenchmark {
-    private static final ByteString KEY = EntryBatch.key(1);
+    private static final ByteString KEY = Workload.key(1);
 
     /** Watchers of one key. */
     @Param("1000")
@@ -43,7 +45,7 @@ public class WatchBenchmark extends Microbenchmark {
                 opened.request(create);
             }
         }
-        engine.drain();
+        engine.runtime.drain();
         sink.expect("acknowledged watchers", watchers);
     }
 
@@ -51,7 +53,7 @@ public class WatchBenchmark extends Microbenchmark {
     @Benchmark
     public long fanOut() {
         sink.answers = 0;
-        engine.addPut(KEY);
+        engine.batch.addPut(KEY);
         engine.apply();
         sink.expect("events", watchers);
         return sink.answers;
@@ -62,9 +64,7 @@ public class WatchBenchmark extends Microbenchmark {
         private long answers;
 
         void expect(String what, long count) {
-            if (answers != count) {
-                throw new IllegalStateException(answers + " " + what + " instead of " + count);
-            }
+            Preconditions.checkState(answers == count, "%s %s instead of %s", answers, what, count);
         }
 
         @Override

@@ -59,7 +59,7 @@ final class KubernetesBenchmark implements Callable<Integer> {
     private boolean goals;
 
     @Mixin
-    private RunningClusterOptions endpoints = new RunningClusterOptions();
+    private RunningCluster.Options endpoints = new RunningCluster.Options();
 
     @Option(names = "--output", description = "Directory for the report, plots and logs (default: ${DEFAULT-VALUE}).")
     private Path output = Path.of("target", "kubernetes");
@@ -158,7 +158,7 @@ final class KubernetesBenchmark implements Callable<Integer> {
         Report report = new Report(results, goals);
         Files.writeString(output.resolve("report.md"), scenario.describe() + "\n\n" + report.table());
         Files.writeString(output.resolve("samples.csv"), report.csv());
-        Files.writeString(output.resolve("plots.svg"), TimePlots.svg(results));
+        Files.writeString(output.resolve("plots.svg"), report.svg());
     }
 
     /** The message of a failed connection is only "io exception"; the reason is in its cause. */

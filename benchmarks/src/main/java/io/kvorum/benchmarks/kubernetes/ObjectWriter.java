@@ -4,10 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import io.grpc.Status;
 import io.kvorum.api.etcdserverpb.Compare;
-import io.kvorum.api.etcdserverpb.PutRequest;
-import io.kvorum.api.etcdserverpb.RangeRequest;
 import io.kvorum.api.etcdserverpb.RangeResponse;
-import io.kvorum.api.etcdserverpb.RequestOp;
 import io.kvorum.api.etcdserverpb.TxnRequest;
 import io.kvorum.api.etcdserverpb.TxnResponse;
 import io.kvorum.benchmarks.load.PodValues;
@@ -62,21 +59,19 @@ final class ObjectWriter {
     CompletableFuture<Long> write(int index, long modRevision, long lease) {
         ByteString key = resource.key(index);
         byte[] value = PodValues.version(firstSeed + index, modRevision, resource.valueBytes());
-        TxnRequest request = TxnRequest.newBuilder()
-                .addCompare(Compare.newBuilder()
-                        .setKey(key)
-                        .setTarget(Compare.CompareTarget.MOD)
-                        .setResult(Compare.CompareResult.EQUAL)
-                        .setModRevision(modRevision))
-                .addSuccess(RequestOp.newBuilder()
-                        .setRequestPut(PutRequest.newBuilder()
-                                .setKey(key)
-                                .setValue(UnsafeByteOperations.unsafeWrap(value))
-                                .setLease(lease)))
-                .addFailure(RequestOp.newBuilder()
-                        .setRequestRange(RangeRequest.newBuilder().setKey(key)))
-                .build();
-        Write write = new Write(key, request);
+        TxnRequest.Builder request = TxnRequest.newBuilder();
+        request.addCompareBuilder()
+                .setKey(key)
+                .setTarget(Compare.CompareTarget.MOD)
+                .setResult(Compare.CompareResult.EQUAL)
+                .setModRevision(modRevision);
+        request.addSuccessBuilder()
+                .getRequestPutBuilder()
+                .setKey(key)
+                .setValue(UnsafeByteOperations.unsafeWrap(value))
+                .setLease(lease);
+        request.addFailureBuilder().getRequestRangeBuilder().setKey(key);
+        Write write = new Write(key, request.build());
         if (log.admit(write.result, key.size() + value.length)) {
             write.send();
         }

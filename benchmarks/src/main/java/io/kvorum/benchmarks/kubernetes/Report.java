@@ -1,5 +1,9 @@
 package io.kvorum.benchmarks.kubernetes;
 
+import com.google.common.collect.Lists;
+import io.kvorum.benchmarks.plot.LineCharts;
+import io.kvorum.benchmarks.plot.LineCharts.Chart;
+import io.kvorum.benchmarks.plot.LineCharts.Point;
 import io.kvorum.benchmarks.result.Bound;
 import io.kvorum.benchmarks.result.Table;
 import java.util.ArrayList;
@@ -8,10 +12,13 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The results of all servers as a Markdown table and as CSV. With {@code goals}, the table judges them by Kvorum's own targets. */
+/** The results of all servers as a Markdown table, as CSV and as plots. With {@code goals}, the table judges them by Kvorum's own targets. */
 record Report(List<RunResult> results, boolean goals) {
     /** Ratios are relative to the server with this name. */
     static final String BASELINE = "etcd";
+
+    /** Longer runs are averaged down to this many points per line. */
+    private static final int POINTS_MAX = 180;
 
     String table() {
         Optional<RunResult> etcd = results.stream().filter(Report::isBaseline).findFirst();
@@ -81,5 +88,26 @@ record Report(List<RunResult> results, boolean goals) {
 
     private static String number(double value) {
         return Double.isFinite(value) ? String.format(Locale.ROOT, "%.1f", value) : "";
+    }
+
+    /** The update phase as an SVG image: one chart per series, and one line per server. */
+    String svg() {
+        List<Chart> charts = Stream.of(Series.values())
+                .map(series -> new Chart(series.title(), Lists.transform(results, result -> points(result, series))))
+                .toList();
+        return LineCharts.svg(Lists.transform(results, RunResult::server), charts);
+    }
+
+    private static List<Point> points(RunResult result, Series series) {
+        List<Sample> samples = result.updateSamples().stream()
+                .filter(sample -> Double.isFinite(sample.value(series)))
+                .toList();
+        List<Point> points = new ArrayList<>();
+        for (List<Sample> part : Lists.partition(samples, samples.size() / POINTS_MAX + 1)) {
+            double sum =
+                    part.stream().mapToDouble(sample -> sample.value(series)).sum();
+            points.add(new Point(part.get(part.size() - 1).seconds(), sum / part.size()));
+        }
+        return points;
     }
 }

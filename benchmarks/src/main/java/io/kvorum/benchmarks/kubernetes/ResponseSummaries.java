@@ -46,10 +46,20 @@ final class ResponseSummaries {
         }
     }
 
+    private static final FieldReader<Page> CHUNK = only(
+            RangeStreamResponse.RANGE_RESPONSE_FIELD_NUMBER,
+            (input, tag, page) -> nested(input, page, ResponseSummaries::pageField));
+    private static final FieldReader<Page> KEY = only(KeyValue.KEY_FIELD_NUMBER, (input, tag, page) -> {
+        page.lastKey = input.readBytes();
+        page.keys++;
+    });
+    private static final FieldReader<EventSummary> REVISION =
+            only(KeyValue.MOD_REVISION_FIELD_NUMBER, (input, tag, event) -> event.revision = input.readInt64());
+
     static final MethodDescriptor<byte[], Page> RANGE =
             method("KV/Range", MethodType.UNARY, Page::new, ResponseSummaries::pageField);
     static final MethodDescriptor<byte[], Page> RANGE_STREAM =
-            method("KV/RangeStream", MethodType.SERVER_STREAMING, Page::new, ResponseSummaries::chunkField);
+            method("KV/RangeStream", MethodType.SERVER_STREAMING, Page::new, CHUNK);
     static final MethodDescriptor<byte[], WatchBatch> WATCH =
             method("Watch/Watch", MethodType.BIDI_STREAMING, WatchBatch::new, ResponseSummaries::watchField);
 
@@ -67,30 +77,13 @@ final class ResponseSummaries {
 
     private ResponseSummaries() {}
 
-    private static void chunkField(CodedInputStream input, int tag, Page page) throws IOException {
-        if (WireFormat.getTagFieldNumber(tag) == RangeStreamResponse.RANGE_RESPONSE_FIELD_NUMBER) {
-            nested(input, page, ResponseSummaries::pageField);
-        } else {
-            input.skipField(tag);
-        }
-    }
-
     private static void pageField(CodedInputStream input, int tag, Page page) throws IOException {
         switch (WireFormat.getTagFieldNumber(tag)) {
             case RangeResponse.HEADER_FIELD_NUMBER ->
                 page.revision = ResponseHeader.parseFrom(input.readBytes()).getRevision();
-            case RangeResponse.KVS_FIELD_NUMBER -> nested(input, page, ResponseSummaries::keyField);
+            case RangeResponse.KVS_FIELD_NUMBER -> nested(input, page, KEY);
             case RangeResponse.MORE_FIELD_NUMBER -> page.more = input.readBool();
             default -> input.skipField(tag);
-        }
-    }
-
-    private static void keyField(CodedInputStream input, int tag, Page page) throws IOException {
-        if (WireFormat.getTagFieldNumber(tag) == KeyValue.KEY_FIELD_NUMBER) {
-            page.lastKey = input.readBytes();
-            page.keys++;
-        } else {
-            input.skipField(tag);
         }
     }
 
@@ -120,17 +113,20 @@ final class ResponseSummaries {
     private static void eventField(CodedInputStream input, int tag, EventSummary event) throws IOException {
         switch (WireFormat.getTagFieldNumber(tag)) {
             case Event.TYPE_FIELD_NUMBER -> event.delete = input.readEnum() == Event.EventType.DELETE_VALUE;
-            case Event.KV_FIELD_NUMBER -> nested(input, event, ResponseSummaries::revisionField);
+            case Event.KV_FIELD_NUMBER -> nested(input, event, REVISION);
             default -> input.skipField(tag);
         }
     }
 
-    private static void revisionField(CodedInputStream input, int tag, EventSummary event) throws IOException {
-        if (WireFormat.getTagFieldNumber(tag) == KeyValue.MOD_REVISION_FIELD_NUMBER) {
-            event.revision = input.readInt64();
-        } else {
-            input.skipField(tag);
-        }
+    /** Reads the field with this number, and skips all others. */
+    private static <T> FieldReader<T> only(int field, FieldReader<T> reader) {
+        return (input, tag, summary) -> {
+            if (WireFormat.getTagFieldNumber(tag) == field) {
+                reader.read(input, tag, summary);
+            } else {
+                input.skipField(tag);
+            }
+        };
     }
 
     private static <T> void nested(CodedInputStream input, T summary, FieldReader<T> reader) throws IOException {

@@ -2,10 +2,13 @@ package io.kvorum.benchmarks.kubernetes;
 
 import io.grpc.StatusRuntimeException;
 import io.kvorum.api.etcdserverpb.StatusResponse;
+import io.kvorum.benchmarks.endpoint.EndpointOptions;
 import io.kvorum.benchmarks.usage.Usage;
 import java.util.Locale;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 /** A cluster that may hold other data. The run keeps to a prefix of its own, deletes it afterwards, and stays below the quota. */
 final class RunningCluster implements Target, AutoCloseable {
@@ -15,7 +18,30 @@ final class RunningCluster implements Target, AutoCloseable {
     /** Tokens expire, by default after five minutes. */
     private static final long LOGIN_INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(1);
 
-    private final RunningClusterOptions options;
+    /** The command-line options for such a cluster. */
+    static final class Options {
+        @Mixin
+        EndpointOptions connection = new EndpointOptions();
+
+        @Option(
+                names = "--prefix",
+                description =
+                        "Each run writes below a new, random directory under this prefix (default: ${DEFAULT-VALUE}).")
+        String prefix = "/kvorum-benchmark/";
+
+        @Option(
+                names = "--allow-compaction",
+                description =
+                        "Compacts the running cluster. This discards the history of ALL its keys, not only the run's.")
+        boolean allowCompaction;
+
+        @Option(
+                names = "--quota-bytes",
+                description = "The cluster's quota, if its status does not report one (default: ${DEFAULT-VALUE}).")
+        long quotaBytes = 2L << 30;
+    }
+
+    private final Options options;
     private final StoreClient client;
     private final String prefix;
     private final long initialBytes;
@@ -24,7 +50,7 @@ final class RunningCluster implements Target, AutoCloseable {
     private long lastLoginNanos;
 
     /** @throws IllegalStateException if the initial data would not fit */
-    RunningCluster(RunningClusterOptions options, Scenario scenario) {
+    RunningCluster(Options options, Scenario scenario) {
         this.options = options;
         prefix = options.prefix + UUID.randomUUID() + "/";
         client = new StoreClient(options.connection.builders());

@@ -65,32 +65,24 @@ public record BlockingClient(Channel channel, long timeoutSeconds) {
     }
 
     public TxnResponse txn(TxnRequest request) {
-        return call(RawCalls.TXN, request, TxnResponse.parser());
+        return call("KV/Txn", request, TxnResponse.parser());
     }
 
     /** Returns when the history has been removed from the storage. */
     public void compact(long revision) {
-        call(
-                "KV/Compact",
-                CompactionRequest.newBuilder()
-                        .setRevision(revision)
-                        .setPhysical(true)
-                        .build());
+        CompactionRequest.Builder request = CompactionRequest.newBuilder().setRevision(revision);
+        call("KV/Compact", request.setPhysical(true).build());
     }
 
     /** Compacts up to the current revision. */
     public void compact() {
-        compact(range(RangeRequest.newBuilder()
-                        .setKey(ByteString.copyFromUtf8("any"))
-                        .build())
-                .getHeader()
-                .getRevision());
+        compact(range(keysUnder("no-such-keys/").build()).getHeader().getRevision());
     }
 
     /** Returns the lease's ID. */
     public long grantLease(long ttlSeconds) {
         Message request = LeaseGrantRequest.newBuilder().setTTL(ttlSeconds).build();
-        return call(RawCalls.LEASE_GRANT, request, LeaseGrantResponse.parser()).getID();
+        return call("Lease/LeaseGrant", request, LeaseGrantResponse.parser()).getID();
     }
 
     /** Returns an interceptor that adds the user's token to calls. */
@@ -108,7 +100,7 @@ public record BlockingClient(Channel channel, long timeoutSeconds) {
     }
 
     public StatusResponse status() {
-        return call(RawCalls.STATUS, StatusRequest.getDefaultInstance(), StatusResponse.parser());
+        return call("Maintenance/Status", StatusRequest.getDefaultInstance(), StatusResponse.parser());
     }
 
     /** Hashes all keys at the latest revision. */
@@ -136,7 +128,7 @@ public record BlockingClient(Channel channel, long timeoutSeconds) {
     }
 
     public <T> T call(String method, Message request, Parser<T> response) {
-        return call(RawCalls.method(method, MethodType.UNARY, true), request, response);
+        return parse(method, call(RawCalls.method(method, MethodType.UNARY, true), request.toByteArray()), response);
     }
 
     public byte[] call(MethodDescriptor<byte[], byte[]> method, byte[] request) {
@@ -147,10 +139,6 @@ public record BlockingClient(Channel channel, long timeoutSeconds) {
     public <T> CompletableFuture<T> start(String method, Message request, Parser<T> response) {
         return RawCalls.call(channel, RawCalls.method(method, MethodType.UNARY, true), options(), request.toByteArray())
                 .thenApply(bytes -> parse(method, bytes, response));
-    }
-
-    private <T> T call(MethodDescriptor<byte[], byte[]> method, Message request, Parser<T> response) {
-        return parse(method.getFullMethodName(), call(method, request.toByteArray()), response);
     }
 
     public static <T> T parse(String method, byte[] response, Parser<T> parser) {

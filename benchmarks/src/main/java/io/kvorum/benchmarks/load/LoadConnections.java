@@ -1,6 +1,7 @@
 package io.kvorum.benchmarks.load;
 
 import io.grpc.ClientInterceptor;
+import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.GrpcSslContexts;
 import io.grpc.netty.NettyChannelBuilder;
@@ -17,10 +18,8 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
-import java.util.stream.Collectors;
 import javax.net.ssl.SSLException;
 
 /** Several connections, all on one event loop: the driver leaves the other core to the server. */
@@ -28,7 +27,7 @@ public final class LoadConnections implements AutoCloseable {
     public static final Class<? extends SocketChannel> SOCKET =
             Epoll.isAvailable() ? EpollSocketChannel.class : NioSocketChannel.class;
 
-    private final MultiThreadIoEventLoopGroup loops = eventLoops(1);
+    private final MultiThreadIoEventLoopGroup loops;
     private final List<ManagedChannel> channels = new ArrayList<>();
 
     /** Connections to one member. */
@@ -46,10 +45,12 @@ public final class LoadConnections implements AutoCloseable {
 
     /** @param builders the address and the security settings of each connection, by its number */
     public LoadConnections(int count, IntFunction<NettyChannelBuilder> builders) {
+        boolean epoll = Epoll.isAvailable();
+        loops = new MultiThreadIoEventLoopGroup(1, epoll ? EpollIoHandler.newFactory() : NioIoHandler.newFactory());
         for (int i = 0; i < count; i++) {
             channels.add(builders.apply(i)
                     .eventLoopGroup(loops)
-                    .channelType(SOCKET)
+                    .channelType(epoll ? EpollSocketChannel.class : NioSocketChannel.class)
                     .directExecutor()
                     .maxInboundMessageSize(Integer.MAX_VALUE)
                     .flowControlWindow(4 << 20)
@@ -57,20 +58,12 @@ public final class LoadConnections implements AutoCloseable {
         }
     }
 
-    /**
-     * Clients as programs have them: each knows all members, calls them in turn, leaves out those that it has no connection
-     * to, comes back to them with gRPC's pauses, and gives a call 5 seconds. Without TLS.
-     */
-    public static LoadConnections overAll(List<ClientAddress> members, int clients) {
-        String target = members.stream()
-                .map(member -> "" + member.port())
-                .collect(Collectors.joining(",", MembersResolverProvider.SCHEME + ":///", ""));
-        Map<String, ?> calls = Map.of("name", List.of(Map.of()), "timeout", "5s");
-        Map<String, ?> service =
-                Map.of("loadBalancingConfig", List.of(Map.of("round_robin", Map.of())), "methodConfig", List.of(calls));
-        return new LoadConnections(
-                clients,
-                i -> NettyChannelBuilder.forTarget(target).usePlaintext().defaultServiceConfig(service));
+    /** Takes the ready connections in turn, as a round-robin client does. gRPC reconnects the others, with its usual pauses. */
+    ManagedChannel nextReady(int turn) {
+        List<ManagedChannel> ready = channels.stream()
+                .filter(channel -> channel.getState(true) == ConnectivityState.READY)
+                .toList();
+        return ready.isEmpty() ? of(turn) : ready.get(turn % ready.size());
     }
 
     public static NettyChannelBuilder builder(ClientAddress address) {

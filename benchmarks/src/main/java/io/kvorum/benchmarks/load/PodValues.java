@@ -57,15 +57,10 @@ public final class PodValues {
         this.end = offset + length;
     }
 
-    /** Returns a value of {@link #DEFAULT_BYTES}. The same seed gives the same value. */
-    public static byte[] of(long seed) {
-        return of(seed, DEFAULT_BYTES);
-    }
-
-    /** Returns a value of exactly the given size. */
+    /** Returns a value of exactly the given size. The same seed gives the same value. */
     public static byte[] of(long seed, int bytes) {
         byte[] value = new byte[bytes];
-        fill(seed, value, 0, bytes);
+        new PodValues(seed, value, 0, bytes).generate();
         return value;
     }
 
@@ -82,11 +77,6 @@ public final class PodValues {
             new PodValues(contents.nextLong(), value, offsets.nextInt(bytes - length + 1), length).appendHex(length);
         }
         return value;
-    }
-
-    /** Writes the value into a part of an array, such as an encoded request. */
-    public static void fill(long seed, byte[] target, int offset, int length) {
-        new PodValues(seed, target, offset, length).generate();
     }
 
     private void generate() {

@@ -56,18 +56,15 @@ public final class PutTimeline {
         }
         CompletableFuture<Put> success = nextSuccess;
         double sent = now();
-        CompletableFuture<Put> result = new CompletableFuture<>();
-        puts.add(result);
         CallOptions timeout = CallOptions.DEFAULT.withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS);
-        RawCalls.send(
-                connections.of(puts.size()).newCall(workload.method(), timeout),
-                workload.request().apply(puts.size()),
-                RawCalls.whenClosed(status -> {
-                    Put put = new Put(sent, now(), status.isOk());
-                    result.complete(put);
+        byte[] request = workload.request().apply(puts.size());
+        puts.add(RawCalls.call(connections.of(puts.size()), workload.method(), timeout, request)
+                .handle((response, failure) -> {
+                    Put put = new Put(sent, now(), failure == null);
                     if (put.succeeded()) {
                         success.complete(put);
                     }
+                    return put;
                 }));
     }
 

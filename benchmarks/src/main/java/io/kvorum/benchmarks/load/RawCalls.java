@@ -22,7 +22,7 @@ public final class RawCalls {
     public static final MethodDescriptor<byte[], byte[]> PUT = method("KV/Put", MethodType.UNARY, true);
     public static final MethodDescriptor<byte[], byte[]> TXN = method("KV/Txn", MethodType.UNARY, true);
     public static final MethodDescriptor<byte[], byte[]> RANGE = method("KV/Range", MethodType.UNARY, false);
-    public static final MethodDescriptor<byte[], byte[]> STATUS = method("Maintenance/Status", MethodType.UNARY, true);
+
     public static final MethodDescriptor<byte[], byte[]> WATCH = method("Watch/Watch", MethodType.BIDI_STREAMING, true);
     public static final MethodDescriptor<byte[], byte[]> LEASE_GRANT =
             method("Lease/LeaseGrant", MethodType.UNARY, true);

@@ -1,5 +1,6 @@
 package io.kvorum.benchmarks.load;
 
+import com.google.common.base.Preconditions;
 import com.google.protobuf.ByteString;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
@@ -34,9 +35,7 @@ public final class WatchDriver {
         for (int stream = 0; stream < streams; stream++) {
             calls.add(open(stream, watchers / streams, created));
         }
-        if (!created.await(60, TimeUnit.SECONDS)) {
-            throw new IllegalStateException(created.getCount() + " watchers were not created within a minute");
-        }
+        Preconditions.checkState(created.await(60, TimeUnit.SECONDS), "not all watchers were created within a minute");
         recording = new Recording(serverPids);
         long puts = Driver.pace(
                 recording.begun(), putsPerSecond, n -> n < (long) (putsPerSecond * seconds), (n, due) -> put(due));

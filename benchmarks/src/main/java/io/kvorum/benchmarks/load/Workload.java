@@ -1,5 +1,6 @@
 package io.kvorum.benchmarks.load;
 
+import com.google.common.primitives.Longs;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import io.grpc.MethodDescriptor;
@@ -8,7 +9,6 @@ import io.kvorum.api.etcdserverpb.PutRequest;
 import io.kvorum.api.etcdserverpb.RangeRequest;
 import io.kvorum.api.etcdserverpb.RequestOp;
 import io.kvorum.api.etcdserverpb.TxnRequest;
-import java.nio.ByteBuffer;
 import java.util.HexFormat;
 import java.util.SplittableRandom;
 import java.util.function.LongFunction;
@@ -149,9 +149,9 @@ public record Workload(
         return PutRequest.newBuilder().setKey(key).setValue(value).build().toByteArray();
     }
 
-    private static ByteString key(long number) {
-        return UnsafeByteOperations.unsafeWrap(
-                ByteBuffer.allocate(8).putLong(number).flip());
+    /** A key of 8 bytes. */
+    public static ByteString key(long number) {
+        return UnsafeByteOperations.unsafeWrap(Longs.toByteArray(number));
     }
 
     private static ByteString bulkKey(long number) {
@@ -164,7 +164,8 @@ public record Workload(
         return (mixed ^ mixed >>> 29) & Long.MAX_VALUE;
     }
 
-    private static LongFunction<ByteString> values() {
+    /** Values of {@link #VALUE_BYTES} that do not compress. */
+    public static LongFunction<ByteString> values() {
         return values(512, VALUE_BYTES);
     }
 

@@ -30,11 +30,7 @@ final class ClientPool implements AutoCloseable {
     private static final int COMPACTION_TIMEOUT_SECONDS = 600;
 
     /** A run as the clients saw it, and as the server did. */
-    record Run(Measurement measured, Profile profile) {
-        long operations() {
-            return measured.operations();
-        }
-    }
+    record Run(Measurement measured, Profile profile) {}
 
     private final LoadConnections connections;
     private final List<Long> serverPids;

@@ -1,6 +1,6 @@
 package io.kvorum.benchmarks.performance;
 
-import static io.kvorum.benchmarks.performance.Numbers.text;
+import static io.kvorum.benchmarks.result.Table.text;
 
 import io.kvorum.benchmarks.profile.Method;
 import io.kvorum.benchmarks.profile.Profile;

@@ -1,5 +1,7 @@
 package io.kvorum.benchmarks.performance;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
 import io.kvorum.benchmarks.kubernetes.KubernetesTrial;
 import io.kvorum.benchmarks.profile.WarmUp;
 import io.kvorum.benchmarks.replay.Pace;
@@ -102,25 +104,20 @@ public final class PerformanceCheck implements Check {
     }
 
     @Override
-    public String title() {
-        return "Performance";
-    }
-
-    @Override
     public void configure() {
-        Check.require(rounds >= 1, "--rounds must be at least 1");
-        Check.require(seconds > 0, "--seconds must be positive");
-        Check.require(records() >= 1 && records() <= KEYS_MAX, "--store-keys must be between 1 and " + KEYS_MAX);
+        checkArgument(rounds >= 1, "--rounds must be at least 1");
+        checkArgument(seconds > 0, "--seconds must be positive");
+        checkArgument(records() >= 1 && records() <= KEYS_MAX, "--store-keys must be between 1 and " + KEYS_MAX);
         trials.add(ycsb());
         trials.add(new KubernetesTrial(keys == null ? DEFAULT_NODES : Math.max(1, keys / 100), seconds, warmUp()));
-        Check.require(workload == null || archive == null, "give either --replay or --replay-archive, not both");
+        checkArgument(workload == null || archive == null, "give either --replay or --replay-archive, not both");
         if (workload != null) {
             trials.add(replay("--replay", workload, Double.POSITIVE_INFINITY));
         } else if (archive != null) {
             trials.add(replay("--replay-archive", archive, REPLAY_PERIODS * seconds));
         }
         List<String> known = trials.stream().map(Trial::name).toList();
-        Check.require(known.containsAll(selected), "--workloads must be among " + String.join(", ", known));
+        checkArgument(known.containsAll(selected), "--workloads must be among " + String.join(", ", known));
         shortened = trials.removeIf(trial -> !selected.isEmpty() && !selected.contains(trial.name()));
     }
 

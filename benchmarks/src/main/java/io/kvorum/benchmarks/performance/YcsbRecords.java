@@ -1,5 +1,7 @@
 package io.kvorum.benchmarks.performance;
 
+import static com.google.common.base.Preconditions.checkState;
+
 import com.google.protobuf.ByteString;
 import io.kvorum.api.etcdserverpb.DeleteRangeRequest;
 import io.kvorum.api.etcdserverpb.PutRequest;
@@ -127,21 +129,15 @@ final class YcsbRecords {
             request.setRangeEnd(PREFIX_END).setLimit(limit);
         }
         List<KeyValue> found = clients.read(request.build()).getKvsList();
-        require(!found.isEmpty() && found.get(0).getKey().equals(first), first, "does not find that key");
+        String read = "a read from key " + first.toStringUtf8();
+        checkState(!found.isEmpty() && found.get(0).getKey().equals(first), "%s does not find that key", read);
         ByteString previous = ByteString.EMPTY;
         for (KeyValue pair : found) {
-            require(KEY_ORDER.compare(previous, pair.getKey()) < 0, first, "returns keys out of order");
-            require(
-                    pair.getValue().size() == VALUE_BYTES && pair.getValue().startsWith(pair.getKey()),
-                    first,
-                    "returns a value that was never written for its key");
+            boolean written =
+                    pair.getValue().size() == VALUE_BYTES && pair.getValue().startsWith(pair.getKey());
+            checkState(KEY_ORDER.compare(previous, pair.getKey()) < 0, "%s returns keys out of order", read);
+            checkState(written, "%s returns a value that was never written for its key", read);
             previous = pair.getKey();
-        }
-    }
-
-    private static void require(boolean condition, ByteString first, String fault) {
-        if (!condition) {
-            throw new IllegalStateException("a read from key " + first.toStringUtf8() + " " + fault);
         }
     }
 

@@ -29,7 +29,7 @@ final class Environment {
         String version =
                 ProgramRun.of(List.of(launcher.toString(), "--version")).output();
         facts.put("server", version.replace("\n", "; "));
-        String commit = Environment.class.getResource("commit.txt") == null ? "" : Resources.text("commit.txt");
+        String commit = Environment.class.getResource("commit.txt") == null ? "" : Report.resource("commit.txt");
         facts.put("Kvorum commit", commit.isBlank() ? "unknown" : commit);
         facts.put("JVM options", jvmOptions(launcher));
         facts.put("Java", System.getProperty("java.vendor") + " " + Runtime.version());

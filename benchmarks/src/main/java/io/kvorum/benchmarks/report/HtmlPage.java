@@ -15,7 +15,7 @@ final class HtmlPage {
 
     static String of(Report report) throws IOException {
         HtmlPage page = new HtmlPage();
-        page.html.addVerbatim(Resources.text("head.html"));
+        page.html.addVerbatim(Report.resource("head.html"));
         page.html.add(
                 "<title>%1$s: Kvorum plug-in report</title></head><body><h1>%1$s: Kvorum plug-in report</h1>",
                 report.subject());

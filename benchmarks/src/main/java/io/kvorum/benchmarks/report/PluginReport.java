@@ -1,5 +1,6 @@
 package io.kvorum.benchmarks.report;
 
+import static com.google.common.base.Preconditions.checkArgument;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.base.Ascii;
@@ -149,9 +150,9 @@ public final class PluginReport implements Callable<Integer> {
         try {
             selected = select(applicable);
             settings = settingsByName();
-            Check.require(members == null || members >= 1 && members <= 9, "--members must be between 1 and 9");
+            checkArgument(members == null || members >= 1 && members <= 9, "--members must be between 1 and 9");
             selected.forEach(Check::configure);
-            Check.require(Files.isExecutable(launcher), "the server's launcher " + launcher + " does not exist");
+            checkArgument(Files.isExecutable(launcher), "the server's launcher " + launcher + " does not exist");
             Files.createDirectories(output);
         } catch (IllegalArgumentException invalid) {
             console.println("report: " + invalid.getMessage());
@@ -231,7 +232,7 @@ public final class PluginReport implements Callable<Integer> {
         List<String> wanted =
                 names.stream().map(String::strip).map(Ascii::toLowerCase).toList();
         for (String name : wanted) {
-            Check.require(known.contains(name), "--checks: '" + name + "' is not one of " + String.join(", ", known));
+            checkArgument(known.contains(name), "--checks: '" + name + "' is not one of " + String.join(", ", known));
         }
         return applicable.stream()
                 .filter(check -> wanted.isEmpty() || wanted.contains(check.name()))
@@ -242,15 +243,15 @@ public final class PluginReport implements Callable<Integer> {
         Map<String, String> settings = new LinkedHashMap<>();
         for (String configuration : configurations) {
             String[] parts = configuration.split("=", 2);
-            Check.require(
+            checkArgument(
                     parts.length == 2 && ServerCommand.isValidName(parts[0]),
                     "'" + configuration + "' is not NAME=SETTINGS with a name of letters, digits and _.-");
-            Check.require(settings.put(parts[0], parts[1]) == null, "two configurations are named " + parts[0]);
-            Check.require(
+            checkArgument(settings.put(parts[0], parts[1]) == null, "two configurations are named " + parts[0]);
+            checkArgument(
                     parts[1].isBlank() || !parts[0].equals(BASELINE),
                     "the name " + BASELINE + " is reserved for the default settings");
         }
-        Check.require(
+        checkArgument(
                 baselineName == null || baselineName.equals(BASELINE) || settings.containsKey(baselineName),
                 "--baseline: '" + baselineName + "' is not one of " + String.join(", ", settings.keySet()));
         return settings;

@@ -12,6 +12,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Measures the project's consensus beside Raft in simulated time. Without a scenario file, the members are in three sites. */
@@ -47,10 +49,9 @@ record ProtocolCheck(Project project, @Nullable Path scenarioFile) implements Ch
             String name = consensus.candidate().name();
             Comparison comparison = Comparison.withRaft(scenario, name, consensus.parts(Map.of()));
             progress.accept(scenario.members() + " members\n" + comparison.toMarkdown());
-            tables.add(new Table(
-                    "Beside Raft",
-                    List.of("figure", "raft", name),
-                    comparison.rows().stream().map(ProtocolCheck::cells).toList()));
+            Table figures = Table.of("Beside Raft", "figure", "raft", name);
+            comparison.rows().forEach(row -> figures.add(row.name(), cells(row)));
+            tables.add(figures);
             tables.add(new Table(
                     "Scenario",
                     List.of("statement"),
@@ -63,12 +64,9 @@ record ProtocolCheck(Project project, @Nullable Path scenarioFile) implements Ch
                 tables);
     }
 
-    private static List<Table.Cell> cells(Comparison.Row row) {
-        List<Table.Cell> cells = new ArrayList<>(Table.row(row.name()));
-        for (int i = 0; i < row.values().size(); i++) {
-            cells.add(new Table.Cell(
-                    row.cells().get(i), row.values().get(i).stream().boxed().toList()));
-        }
-        return cells;
+    private static Stream<Table.Cell> cells(Comparison.Row row) {
+        return IntStream.range(0, row.values().size())
+                .mapToObj(i -> new Table.Cell(
+                        row.cells().get(i), row.values().get(i).stream().boxed().toList()));
     }
 }

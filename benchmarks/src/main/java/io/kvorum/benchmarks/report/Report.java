@@ -1,5 +1,6 @@
 package io.kvorum.benchmarks.report;
 
+import com.google.common.io.Resources;
 import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
 import com.google.gson.JsonArray;
@@ -7,6 +8,8 @@ import com.google.gson.JsonObject;
 import io.kvorum.benchmarks.report.model.Check;
 import io.kvorum.benchmarks.report.model.Section;
 import io.kvorum.benchmarks.report.model.Section.Outcome;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -88,5 +91,10 @@ record Report(String subject, Map<Check, Section> sections, Map<String, String> 
 
     static String word(Enum<?> constant) {
         return constant.name().toLowerCase(Locale.ROOT);
+    }
+
+    /** A text file of this package. */
+    static String resource(String name) throws IOException {
+        return Resources.toString(Resources.getResource(Report.class, name), StandardCharsets.UTF_8);
     }
 }

@@ -53,7 +53,7 @@ record RulesCheck(Project project) implements Check {
         Table table = Table.of("Rules", "rule", "requirement", "tests");
         List<String> untested = new ArrayList<>();
         List<String> partlyTested = new ArrayList<>();
-        for (String line : Resources.text("rules.txt").lines().toList()) {
+        for (String line : Report.resource("rules.txt").lines().toList()) {
             String[] fields = line.split(" \\| ");
             String rule = fields[0];
             if (extensionPoints.contains(prefix(rule))) {

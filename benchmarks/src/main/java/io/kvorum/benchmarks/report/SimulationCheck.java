@@ -1,5 +1,7 @@
 package io.kvorum.benchmarks.report;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
 import io.kvorum.benchmarks.report.TestResult.Status;
 import io.kvorum.benchmarks.report.model.Check;
 import io.kvorum.benchmarks.report.model.Section;
@@ -39,13 +41,8 @@ record SimulationCheck(Project project, Options options) implements Check {
     }
 
     @Override
-    public String title() {
-        return "Simulation";
-    }
-
-    @Override
     public void configure() {
-        Check.require(options.seeds >= 1, "-Dseeds must be at least 1");
+        checkArgument(options.seeds >= 1, "-Dseeds must be at least 1");
     }
 
     @Override

@@ -50,14 +50,11 @@ public final class BaselineReport {
             return "not comparable";
         }
         List<Double> first = comparison.rounds(workload, baseline, figure);
-        List<Double> second = comparison.rounds(workload, other, figure);
-        if (Math.min(first.size(), second.size()) < CONCLUSIVE_ROUNDS) {
+        if (Math.min(first.size(), comparison.rounds(workload, other, figure).size()) < CONCLUSIVE_ROUNDS) {
             return "too few rounds";
         }
-        double lowest = Collections.min(first);
-        double highest = Collections.max(first);
-        double distance = Math.max(Collections.min(second) / highest, lowest / Collections.max(second));
-        return distance > highest / lowest ? difference(workload, other, figure) : "within the noise";
+        double noise = Collections.max(first) / Collections.min(first);
+        return distance(workload, other, figure) > noise ? difference(workload, other, figure) : "within the noise";
     }
 
     private String difference(String workload, String other, Figure figure) {
@@ -70,16 +67,18 @@ public final class BaselineReport {
         if (factor < RATIO_MIN) {
             return "same";
         }
-        if (rangesOverlap(workload, other, figure)) {
+        if (distance(workload, other, figure) <= 1) {
             return "within the spread";
         }
         boolean higher = ratio < 1;
         return String.format(Locale.ROOT, "%.1f × %s", factor, higher == figure.higherIsBetter() ? "better" : "worse");
     }
 
-    private boolean rangesOverlap(String workload, String other, Figure figure) {
+    /** The ratio between the two servers' closest runs; at most 1 if their ranges overlap. */
+    private double distance(String workload, String other, Figure figure) {
         List<Double> first = comparison.rounds(workload, baseline, figure);
         List<Double> second = comparison.rounds(workload, other, figure);
-        return Collections.min(first) <= Collections.max(second) && Collections.min(second) <= Collections.max(first);
+        double above = Collections.min(second) / Collections.max(first);
+        return Math.max(above, Collections.min(first) / Collections.max(second));
     }
 }

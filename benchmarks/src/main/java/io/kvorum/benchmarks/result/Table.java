@@ -1,5 +1,7 @@
 package io.kvorum.benchmarks.result;
 
+import java.math.BigDecimal;
+import java.math.MathContext;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -49,6 +51,21 @@ public record Table(String title, List<String> headings, List<List<Cell>> rows, 
     /** A number with thousands separators. */
     public static String number(double value, int decimals) {
         return String.format(Locale.ROOT, "%,." + decimals + "f", value);
+    }
+
+    /** Three significant digits, or all digits before the point. Empty for an undefined figure. */
+    public static String text(double value) {
+        if (!Double.isFinite(value)) {
+            return "";
+        }
+        return Math.abs(value) >= 100 ? number(value, 0) : rounded(value, 3);
+    }
+
+    public static String rounded(double value, int significantDigits) {
+        return BigDecimal.valueOf(value)
+                .round(new MathContext(significantDigits))
+                .stripTrailingZeros()
+                .toPlainString();
     }
 
     /** The table in Markdown, without its title. */

@@ -4,7 +4,6 @@ import io.kvorum.benchmarks.load.ClientAddress;
 import io.kvorum.benchmarks.load.TlsFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.BindException;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -42,6 +42,8 @@ public record ServerCommand(String name, int members, List<String> words, Map<St
             System.getProperty("kvorum.testing.ports", "11000-30999").split("-");
     private static final int PORTS_BEGIN = Integer.parseInt(PORTS[0]);
     private static final int PORTS_END = Integer.parseInt(PORTS[1]) + 1;
+    private static final AtomicInteger NEXT_PORT =
+            new AtomicInteger(ThreadLocalRandom.current().nextInt(PORTS_END));
 
     public ServerCommand {
         words = List.copyOf(words);
@@ -118,7 +120,8 @@ public record ServerCommand(String name, int members, List<String> words, Map<St
     public MeasuredServer create() {
         try {
             Path directory = Files.createTempDirectory(Files.createDirectories(root), name.replace(' ', '-') + "-");
-            List<Integer> ports = freePorts(3 * members);
+            List<Integer> ports =
+                    Stream.generate(ServerCommand::freePort).limit(3L * members).toList();
             String peerScheme =
                     words.stream().anyMatch(word -> word.contains("https://127.0.0.1:{peer}")) ? "https" : "http";
             String cluster = IntStream.range(0, members)
@@ -153,27 +156,19 @@ public record ServerCommand(String name, int members, List<String> words, Map<St
     }
 
     /**
-     * Ports that are free now and differ from one another. They lie below those that systems give to outgoing connections:
+     * A port that is free now, and that this program has not used lately. It lies below those that systems give to outgoing connections:
      * one of these could take the port of a member that is not there yet, or was killed, and even connect to itself there.
      */
-    private static List<Integer> freePorts(int count) throws IOException {
-        List<ServerSocket> held = new ArrayList<>();
-        try {
-            int port = ThreadLocalRandom.current().nextInt(PORTS_BEGIN, PORTS_END);
-            while (held.size() < count) {
-                try {
-                    held.add(new ServerSocket(port));
-                } catch (BindException taken) {
-                    // The next one, then.
-                }
-                port = port + 1 < PORTS_END ? port + 1 : PORTS_BEGIN;
-            }
-            return held.stream().map(ServerSocket::getLocalPort).toList();
-        } finally {
-            for (ServerSocket socket : held) {
-                socket.close();
+    private static int freePort() {
+        for (int attempt = PORTS_BEGIN; attempt < PORTS_END; attempt++) {
+            try (ServerSocket probe = new ServerSocket(
+                    PORTS_BEGIN + Math.floorMod(NEXT_PORT.getAndIncrement(), PORTS_END - PORTS_BEGIN))) {
+                return probe.getLocalPort();
+            } catch (IOException taken) {
+                // The next one, then.
             }
         }
+        throw new IllegalStateException("no free port between " + PORTS_BEGIN + " and " + PORTS_END);
     }
 
     /** If a member's command line requires client certificates, clients present the member's own. */

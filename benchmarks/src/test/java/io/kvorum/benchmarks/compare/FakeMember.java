@@ -1,6 +1,7 @@
 package io.kvorum.benchmarks.compare;
 
 import io.grpc.Metadata;
+import io.grpc.MethodDescriptor.MethodType;
 import io.grpc.ServerCall;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.Status;
@@ -55,7 +56,9 @@ final class FakeMember {
                         .addMethod(RawCalls.LEASE_KEEP_ALIVE, (call, headers) -> echoing(call))
                         .build())
                 .addService(ServerServiceDefinition.builder("etcdserverpb.Maintenance")
-                        .addMethod(RawCalls.STATUS, (call, headers) -> answering(call, () -> status(own, peers)))
+                        .addMethod(
+                                RawCalls.method("Maintenance/Status", MethodType.UNARY, true),
+                                (call, headers) -> answering(call, () -> status(own, peers)))
                         .addMethod(RawCalls.HASH_KV, (call, headers) -> answering(call, () -> new byte[0]))
                         .addMethod(RawCalls.DEFRAGMENT, (call, headers) -> answering(call, () -> new byte[0]))
                         .addMethod(RawCalls.SNAPSHOT, (call, headers) -> answering(call, () -> new byte[1 << 20]))

@@ -22,7 +22,7 @@ final class VerdictTest {
         comparison.add("put1", "kvorum", Map.of(Figure.P99, 1.2, Figure.CPU, 90.0));
         comparison.add("put1", "etcd", Map.of(Figure.P99, 1.0, Figure.CPU, 100.0));
         comparison.add("put1", SteadyRounds.EMPTY_CALL, Map.of(Figure.P99, 0.1, Figure.CPU, 10.0));
-        assertThat(new Verdict(Goal.of(1, JAVA)).of(comparison).lines().skip(3))
+        assertThat(Goal.verdicts(Goal.of(1, JAVA), comparison).lines().skip(3))
                 .containsExactly(
                         "| put1 | p99 ms | 1.20 × etcd | at most 1.2 | met |",
                         "| put1 | CPU µs/op | 0.90 × etcd | at most 1.0 | met |",
@@ -32,13 +32,13 @@ final class VerdictTest {
     @Test
     void aFigureCanBeHeldAgainstAGoalWithoutAnotherServer() {
         comparison.add("cold", "kvorum", Map.of(Figure.FIRST_PUT, 1.2));
-        assertThat(new Verdict(Goal.of(1, JAVA)).of(comparison)).endsWith("| 1.20 | at most 1.5 | met |\n");
-        assertThat(new Verdict(Goal.of(1, 25)).of(comparison)).endsWith("| 1.20 | at most 1.0 | missed |\n");
+        assertThat(Goal.verdicts(Goal.of(1, JAVA), comparison)).endsWith("| 1.20 | at most 1.5 | met |\n");
+        assertThat(Goal.verdicts(Goal.of(1, 25), comparison)).endsWith("| 1.20 | at most 1.0 | missed |\n");
     }
 
     @Test
     void withoutAGoalThereIsNoVerdict() {
         comparison.add("range10000", "kvorum", Map.of(Figure.RATE, 1.0));
-        assertThat(new Verdict(Goal.of(1, JAVA)).of(comparison)).isEmpty();
+        assertThat(Goal.verdicts(Goal.of(1, JAVA), comparison)).isEmpty();
     }
 }

@@ -18,7 +18,8 @@ final class CheckedWatcherTest {
     private void receive(long... revisions) {
         WatchResponse.Builder response = WatchResponse.newBuilder();
         for (long revision : revisions) {
-            KeyValue.Builder kv = KeyValue.newBuilder().setValue(ByteString.copyFrom(PodValues.of(revision)));
+            KeyValue.Builder kv = KeyValue.newBuilder()
+                    .setValue(ByteString.copyFrom(PodValues.of(revision, PodValues.DEFAULT_BYTES)));
             response.addEvents(
                     Event.newBuilder().setKv(kv.setModRevision(revision)).setPrevKv(kv.setModRevision(1)));
         }

@@ -54,7 +54,7 @@ final class ReportTest {
         result.add(new Sample(Sample.Phase.LOAD, 1, Map.of(Series.RESIDENT, 1.0)));
         result.add(new Sample(Sample.Phase.UPDATES, 1, Map.of(Series.DISK, 50.0)));
         result.add(new Sample(Sample.Phase.UPDATES, 2, Map.of(Series.DISK, 100.0)));
-        assertThat(TimePlots.svg(List.of(result)))
+        assertThat(new Report(List.of(result), true).svg())
                 .contains(Series.DISK.title(), "points='185.0,67.5 370.0,0.0'")
                 .doesNotContain(Series.RESIDENT.title());
         assertThat(new Report(List.of(result), true).csv()).endsWith("\nkvorum,updates,2.0,,,,,,100.0,,\n");

@@ -13,16 +13,16 @@ final class PodValuesTest {
 
     @Test
     void theSeedDeterminesTheValue() {
-        assertThat(PodValues.of(7)).hasSize(BYTES).isEqualTo(PodValues.of(7)).isNotEqualTo(PodValues.of(8));
+        assertThat(PodValues.of(7, BYTES))
+                .hasSize(BYTES)
+                .isEqualTo(PodValues.of(7, BYTES))
+                .isNotEqualTo(PodValues.of(8, BYTES));
     }
 
     @Test
-    void fillWritesOnlyItsPartOfTheArray() {
+    void aValueCanEndAnywhere() {
         for (int length = 0; length < 500; length++) {
-            byte[] target = new byte[length + 2];
-            PodValues.fill(7, target, 1, length);
-            assertThat(target).startsWith(0).endsWith(0);
-            assertThat(Arrays.copyOfRange(target, 1, length + 1)).isEqualTo(PodValues.of(7, length));
+            assertThat(PodValues.of(7, length)).isEqualTo(Arrays.copyOf(PodValues.of(7, BYTES), length));
         }
     }
 
@@ -47,14 +47,14 @@ final class PodValuesTest {
     void compressingValuesTogetherGainsLittle() {
         byte[] together = new byte[100 * BYTES];
         for (int seed = 0; seed < 100; seed++) {
-            PodValues.fill(seed, together, seed * BYTES, BYTES);
+            System.arraycopy(PodValues.of(seed, BYTES), 0, together, seed * BYTES, BYTES);
         }
         assertThat(ratio(together)).isLessThan(1.3 * separateRatio());
     }
 
     private static double separateRatio() {
         return LongStream.range(0, 100)
-                .mapToDouble(seed -> ratio(PodValues.of(seed)))
+                .mapToDouble(seed -> ratio(PodValues.of(seed, BYTES)))
                 .average()
                 .orElseThrow();
     }

@@ -58,6 +58,7 @@ final class YcsbTest {
 
         long operations = clients.run(
                         n -> n < 200, n -> YcsbWorkload.CORE.get(workload).execute(records, n))
+                .measured()
                 .operations();
 
         assertThat(operations).isEqualTo(200);

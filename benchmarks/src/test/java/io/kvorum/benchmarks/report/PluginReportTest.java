@@ -185,7 +185,7 @@ final class PluginReportTest {
     @Test
     void theJsonKeepsEveryFieldOfTheFirstRelease() throws IOException {
         report(PASSED.replaceAll(DAMAGE_TEST, "$1><failure message='served'/></testcase>"), MINE, "--checks=rules");
-        JsonElement earlier = JsonParser.parseString(Resources.text("report-1.json"));
+        JsonElement earlier = JsonParser.parseString(Report.resource("report-1.json"));
         JsonElement current = JsonParser.parseString(Files.readString(directory.resolve("report.json")));
         assertThat(fields("", current)).containsAll(fields("", earlier).toList());
         assertThat(current.getAsJsonObject().get("format").getAsInt()).isEqualTo(1);

@@ -8,8 +8,10 @@ public interface Check {
     /** The name that selects this check with {@code --checks}, such as {@code power-cuts}. */
     String name();
 
-    /** The heading of the section. */
-    String title();
+    /** The heading of the section; by default its name, as in "Power cuts". */
+    default String title() {
+        return Character.toUpperCase(name().charAt(0)) + name().substring(1).replace('-', ' ');
+    }
 
     /**
      * Validates the options and reads the input that they name. Called once before any check runs.
@@ -17,13 +19,6 @@ public interface Check {
      * @throws IllegalArgumentException with a message for the user
      */
     default void configure() {}
-
-    /** For {@link #configure}. */
-    static void require(boolean condition, String message) {
-        if (!condition) {
-            throw new IllegalArgumentException(message);
-        }
-    }
 
     /**
      * Runs the check. A fault of the plug-in belongs in the section; an exception means that the check could not be completed.

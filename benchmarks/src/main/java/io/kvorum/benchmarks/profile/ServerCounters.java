@@ -47,7 +47,7 @@ public record ServerCounters(
                         : Double.NaN);
     }
 
-    /** @param pages in Prometheus's text format, one for each member */
+    /** The mean of each series. The pages are in Prometheus's text format, one for each member. */
     public static Map<String, Double> mean(List<String> pages) {
         Map<String, Double> mean = new HashMap<>();
         if (!pages.contains("")) {

@@ -55,16 +55,19 @@ public final class RawCalls {
         call.halfClose();
     }
 
-    /** Starts a unary call. The result fails with a {@link io.grpc.StatusRuntimeException}. */
+    /** Starts a unary call. The result waits for its status, and fails with a {@link io.grpc.StatusRuntimeException}. */
     public static <T> CompletableFuture<T> call(
             Channel channel, MethodDescriptor<byte[], T> method, CallOptions options, byte[] request) {
         CompletableFuture<T> response = new CompletableFuture<>();
+        CompletableFuture<T> result = new CompletableFuture<>();
         send(channel.newCall(method, options), request, listener(response::complete, status -> {
-            if (!response.isDone()) {
-                response.completeExceptionally(status.asRuntimeException());
+            if (status.isOk() && response.isDone()) {
+                result.complete(response.join());
+            } else {
+                result.completeExceptionally(status.asRuntimeException());
             }
         }));
-        return response;
+        return result;
     }
 
     /** Opens a bidirectional stream whose responses are never held back. */

@@ -27,12 +27,16 @@ public final class MeasuredMember {
     /** A start is measured to about this precision. */
     private static final long LISTEN_POLL_MILLIS = 1;
 
+    /** etcd and Kvorum read settings from these, which may name the files of a live server. The exceptions only affect the JVM. */
+    private static final String SETTING_VARIABLES = "(ETCD|KVORUM)_(?!(JAVA_OPTS|HOME|WARM_UP)$).*";
+
     private final String name;
     private final List<String> command;
     private final Map<String, String> environment;
     private final Path log;
     private final ClientAddress address;
     private volatile Process process;
+    private boolean retired;
 
     /** @param command words, without anything left to fill in */
     MeasuredMember(
@@ -44,11 +48,15 @@ public final class MeasuredMember {
         this.address = address;
     }
 
-    public void start() {
+    public synchronized void start() {
+        if (retired) {
+            throw new IllegalStateException("not starting " + name + ", because this program is exiting");
+        }
         try {
             ProcessBuilder builder = new ProcessBuilder(command)
                     .redirectErrorStream(true)
                     .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
+            builder.environment().keySet().removeIf(variable -> variable.matches(SETTING_VARIABLES));
             builder.environment().putAll(environment);
             process = builder.start();
         } catch (IOException failure) {
@@ -126,6 +134,17 @@ public final class MeasuredMember {
     public void kill() {
         if (process != null) {
             process.destroyForcibly();
+        }
+    }
+
+    /** Kills the process for good, and waits for it to exit. */
+    synchronized void retire() {
+        retired = true;
+        if (process != null) {
+            process.destroyForcibly()
+                    .onExit()
+                    .completeOnTimeout(process, 10, TimeUnit.SECONDS)
+                    .join();
         }
     }
 

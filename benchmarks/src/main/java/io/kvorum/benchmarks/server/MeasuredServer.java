@@ -15,6 +15,7 @@ import io.kvorum.benchmarks.usage.ProcessUsage;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
@@ -46,8 +47,11 @@ public final class MeasuredServer implements Named, Closeable {
 
     /** Starts all members and returns at once. */
     public void launch() {
-        // Whoever ends this program early shall not be left with servers.
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> members.forEach(MeasuredMember::kill)));
+        // A signal must leave neither servers nor a copy of the user's data behind.
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> {
+            members.forEach(MeasuredMember::retire);
+            close();
+        }));
         members.forEach(MeasuredMember::start);
     }
 
@@ -233,7 +237,11 @@ public final class MeasuredServer implements Named, Closeable {
             for (MeasuredMember member : members) {
                 member.stop();
             }
-            MoreFiles.deleteRecursively(directory, RecursiveDeleteOption.ALLOW_INSECURE);
+            synchronized (this) {
+                if (Files.exists(directory)) {
+                    MoreFiles.deleteRecursively(directory, RecursiveDeleteOption.ALLOW_INSECURE);
+                }
+            }
         } catch (IOException left) {
             throw new UncheckedIOException("cannot remove " + directory, left);
         } catch (InterruptedException interrupted) {

@@ -11,15 +11,19 @@ import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.channel.epoll.EpollSocketChannel;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.SocketChannel;
+import io.netty.channel.socket.nio.NioDomainSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.UnixDomainSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 import javax.net.ssl.SSLException;
 
 /** Several connections, all on one event loop: the driver leaves the other core to the server. */
@@ -45,12 +49,18 @@ public final class LoadConnections implements AutoCloseable {
 
     /** @param builders the address and the security settings of each connection, by its number */
     public LoadConnections(int count, IntFunction<NettyChannelBuilder> builders) {
-        boolean epoll = Epoll.isAvailable();
+        this(count, builders, i -> false);
+    }
+
+    /** @param unixSocket whether a connection's address is a {@link UnixDomainSocketAddress} */
+    public LoadConnections(int count, IntFunction<NettyChannelBuilder> builders, IntPredicate unixSocket) {
+        boolean epoll = Epoll.isAvailable() && IntStream.range(0, count).noneMatch(unixSocket);
         loops = new MultiThreadIoEventLoopGroup(1, epoll ? EpollIoHandler.newFactory() : NioIoHandler.newFactory());
         for (int i = 0; i < count; i++) {
-            channels.add(builders.apply(i)
-                    .eventLoopGroup(loops)
-                    .channelType(epoll ? EpollSocketChannel.class : NioSocketChannel.class)
+            NettyChannelBuilder builder = unixSocket.test(i)
+                    ? builders.apply(i).channelType(NioDomainSocketChannel.class, UnixDomainSocketAddress.class)
+                    : builders.apply(i).channelType(epoll ? EpollSocketChannel.class : NioSocketChannel.class);
+            channels.add(builder.eventLoopGroup(loops)
                     .directExecutor()
                     .maxInboundMessageSize(Integer.MAX_VALUE)
                     .flowControlWindow(4 << 20)

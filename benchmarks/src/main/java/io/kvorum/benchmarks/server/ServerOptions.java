@@ -1,10 +1,13 @@
 package io.kvorum.benchmarks.server;
 
+import java.io.File;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -19,6 +22,9 @@ public final class ServerOptions {
     @Option(names = "--kvorum", paramLabel = "COMMAND", description = "Kvorum's launcher.")
     private @Nullable String kvorum;
 
+    @Option(names = "--plugin-dir", paramLabel = "DIRECTORY", description = "Where Kvorum finds its plug-ins.")
+    private @Nullable Path plugins;
+
     @Option(names = "--etcd", paramLabel = "COMMAND", description = "The etcd that the others are compared with.")
     private @Nullable String etcd;
 
@@ -30,6 +36,37 @@ public final class ServerOptions {
 
     @Option(names = "--directory", description = "Where the servers keep their data (default: ${DEFAULT-VALUE}).")
     private Path directory = Path.of(System.getProperty("java.io.tmpdir"), "kvorum-compare");
+
+    /**
+     * Takes Kvorum from the PATH if no server is named, or if it is to be compared with etcd.
+     *
+     * @param withEtcd whether to add the etcd in the variable ETCD or on the PATH, unless one is named
+     * @throws IllegalArgumentException if Kvorum is needed and not found
+     */
+    public void searchPath(boolean withEtcd) {
+        boolean noneNamed = kvorum == null && etcd == null && others.isEmpty();
+        if (noneNamed || (withEtcd && kvorum == null)) {
+            kvorum = onPath("kvorum").orElse(null);
+        }
+        if (noneNamed && kvorum == null) {
+            throw new IllegalArgumentException(
+                    "there is no kvorum on the PATH; name its launcher with --kvorum, or a running server with --endpoints");
+        }
+        if (withEtcd && etcd == null) {
+            etcd = Optional.ofNullable(System.getenv("ETCD"))
+                    .or(() -> onPath(ETCD))
+                    .filter(line -> !line.isEmpty())
+                    .orElse(null);
+        }
+    }
+
+    private static Optional<String> onPath(String program) {
+        return Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
+                .map(directory -> new File(directory.isEmpty() ? "." : directory, program))
+                .filter(file -> file.isFile() && file.canExecute())
+                .map(File::getPath)
+                .findFirst();
+    }
 
     /**
      * Returns etcd, Kvorum's configurations and the other servers, in this order.
@@ -44,7 +81,10 @@ public final class ServerOptions {
             commands.add(command(ETCD, members, ServerCommand.memberWords(words(etcd), flags)));
         }
         if (kvorum != null) {
-            List<String> launcher = words(kvorum);
+            List<String> launcher = new ArrayList<>(words(kvorum));
+            if (plugins != null) {
+                launcher.add("--plugin-dir=" + plugins);
+            }
             (configurations.isEmpty() ? Map.of("kvorum", "") : configurations)
                     .forEach((name, settings) ->
                             commands.add(command(name, members, ServerCommand.kvorumWords(launcher, settings))));
@@ -58,8 +98,9 @@ public final class ServerOptions {
         return commands;
     }
 
+    /** The path of a program may contain spaces if no arguments follow it. */
     private static List<String> words(String line) {
-        return List.of(line.strip().split(" +"));
+        return new File(line).isFile() ? List.of(line) : List.of(line.strip().split(" +"));
     }
 
     private ServerCommand command(String name, int members, List<String> words) {

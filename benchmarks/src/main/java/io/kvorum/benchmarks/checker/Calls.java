@@ -4,108 +4,143 @@ import com.google.protobuf.Message;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.kvorum.api.etcdserverpb.CompactionRequest;
-import io.kvorum.api.etcdserverpb.LeaseGrantRequest;
+import io.kvorum.api.etcdserverpb.Compare;
 import io.kvorum.api.etcdserverpb.LeaseGrantResponse;
+import io.kvorum.api.etcdserverpb.LeaseLeasesResponse;
 import io.kvorum.api.etcdserverpb.RangeRequest;
 import io.kvorum.api.mvccpb.KeyValue;
 import io.kvorum.benchmarks.endpoint.Endpoint;
+import io.kvorum.benchmarks.endpoint.Leases;
+import io.kvorum.benchmarks.recording.CallKind;
 import io.kvorum.benchmarks.recording.Entry;
+import io.kvorum.benchmarks.recording.Messages;
 import io.kvorum.benchmarks.recording.Methods;
-import io.kvorum.benchmarks.recording.RecordingReader;
 import java.io.IOException;
 import java.util.Objects;
-import java.util.function.UnaryOperator;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Repeats calls that do not wait for other calls, and compares their responses or errors. */
-final class Calls {
-    private final RecordingReader reader;
-    private final Endpoint target;
-    private final Translation translation;
-    private final Leases leases;
-    private final Tally tally;
-    private long compacted;
-
-    Calls(RecordingReader reader, Endpoint target, Translation translation, Leases leases, Tally tally) {
-        this.reader = reader;
-        this.target = target;
-        this.translation = translation;
-        this.leases = leases;
-        this.tally = tally;
-    }
-
-    /** The recorded revision up to which the target has been compacted. */
-    long compacted() {
-        return compacted;
-    }
-
-    /** Returns whether the call was sent and succeeded. */
-    boolean check(Exchange call) throws IOException, Difference {
+record Calls(Context context) {
+    /** Returns whether the call succeeded on the target; a write must also have changed keys. */
+    boolean check(RecordedCall call) throws IOException, Difference {
         call.sent = true;
-        Message request = call.request(reader);
-        Message recorded = call.response(reader);
+        Message request = call.request();
+        Message recorded = call.response();
         String obstacle = obstacle(call, request);
-        if (obstacle != null || !leases.prepare(call, request, recorded)) {
-            tally.skip(Objects.requireNonNullElse(obstacle, Tally.OVERLAP));
+        if (obstacle != null || !prepareLeases(call, request, recorded)) {
+            context.result.skip(Objects.requireNonNullElse(obstacle, CheckResult.OVERLAP));
             return false;
         }
-        Message sent = translation.request(request);
+        Message sent = context.translation.request(request);
         if (recorded instanceof LeaseGrantResponse grant && call.status.isOk()) {
-            sent = LeaseGrantRequest.newBuilder()
-                    .setID(grant.getID())
-                    .setTTL(Leases.TTL_SECONDS)
-                    .build();
+            sent = Leases.grant(grant.getID());
         } else if (call.status.isOk() || !call.method.equals(Methods.AUTHENTICATE)) {
-            sent = target.withPassword(sent);
+            sent = context.target.withPassword(sent);
         }
         Message actual = recorded.getDefaultInstanceForType();
         Status status = Status.OK;
         try {
-            actual = target.call(call.user, call.method, sent);
-            leases.sent(sent);
-            compacted = request instanceof CompactionRequest compaction ? compaction.getRevision() : compacted;
+            actual = context.translation.toRecorded(context.target.call(call.user, call.method, sent));
+            if (call.method.equals(Methods.LEASE_GRANT)) {
+                context.leases.add(leaseOf(sent));
+            } else if (call.method.equals(Methods.LEASE_REVOKE)) {
+                context.leases.remove(leaseOf(sent));
+            } else if (request instanceof CompactionRequest compaction) {
+                context.compacted = compaction.getRevision();
+            }
         } catch (StatusRuntimeException failure) {
             status = statusOf(failure);
         }
         try {
-            compare(call, request, recorded, status, actual);
-        } catch (Difference difference) {
-            if (!mayDependOnOrder(call, status)) {
-                throw difference;
+            if (!describe(call.status).equals(describe(status))) {
+                throw new Difference(call.describe(request), "status", describe(call.status), describe(status));
             }
-            tally.skip(Tally.OVERLAP);
+            compare(call, request, recorded, actual);
+        } catch (Difference difference) {
+            if (mayDependOnOrder(call, status)) {
+                context.result.skip(CheckResult.OVERLAP);
+            } else {
+                context.report(difference);
+            }
         }
-        return status.isOk();
+        return status.isOk() && CallKind.changedKeys(actual);
     }
 
     /** Returns the reason why a call cannot be repeated, or null. */
-    private @Nullable String obstacle(Exchange call, Message request) {
+    private @Nullable String obstacle(RecordedCall call, Message request) {
         long oldest = Messages.parts(request)
-                .mapToLong(part -> part instanceof RangeRequest range
-                        ? range.getRevision()
-                        : part instanceof CompactionRequest compaction ? compaction.getRevision() : 0)
+                .mapToLong(part -> number(part, "revision"))
                 .filter(revision -> revision > 0)
                 .min()
                 .orElse(Long.MAX_VALUE);
         String error = call.error();
         boolean dependsOnKeys =
                 Stream.of("key not found", "future revision", "election: ").anyMatch(error::contains);
-        if (oldest < translation.start()) {
+        if (oldest < context.start()) {
             return "calls at revisions before the starting state";
         } else if (error.contains("compacted")
-                && oldest >= compacted + (request instanceof CompactionRequest ? 1 : 0)) {
+                && oldest >= context.compacted + (request instanceof CompactionRequest ? 1 : 0)) {
             return "calls that failed after a compaction that was not recorded";
         } else if (call.user.equals(Entry.ADMINISTRATOR) && isDenial(error)) {
             return "calls that were denied to an unknown user";
         } else if (!call.status.isOk() && (call.overlapsAdministration || (call.overlapsWrite && dependsOnKeys))) {
             // In another order it might succeed, and change the target.
-            return Tally.OVERLAP;
+            return CheckResult.OVERLAP;
         }
-        return translation.isUntranslatable(request) ? "calls that compare the versions of several keys" : null;
+        return context.translation.isUntranslatable(request) ? "calls that compare the versions of several keys" : null;
     }
 
-    private static boolean mayDependOnOrder(Exchange call, Status actual) {
+    /** Gives the target the leases that a call found. Returns false if it found one gone whose keys are deleted only later. */
+    private boolean prepareLeases(RecordedCall call, Message request, Message response) {
+        if (call.error().contains("lease not found")) {
+            return Messages.parts(request).allMatch(part -> part instanceof Compare || expire(leaseOf(part)));
+        } else if (!call.status.isOk()) {
+            return !call.error().contains("lease already exists") || grant(leaseOf(request));
+        } else if (response instanceof LeaseLeasesResponse list) {
+            Set<Long> listed = list.getLeasesList().stream().map(Calls::leaseOf).collect(Collectors.toSet());
+            listed.forEach(this::grant);
+            return context.leases.granted().stream().allMatch(id -> listed.contains(id) || expire(id));
+        }
+        long id = leaseOf(response);
+        return switch (call.method) {
+            case Methods.LEASE_GRANT -> expire(id);
+            case Methods.LEASE_KEEP_ALIVE -> number(response, "TTL") > 0 ? grant(id) : expire(id);
+            case Methods.LEASE_TIME_TO_LIVE -> number(response, "grantedTTL") > 0 ? grant(id) : expire(id);
+            case Methods.LEASE_REVOKE -> grant(leaseOf(request));
+            default -> true;
+        };
+    }
+
+    /** Grants a lease unless it exists. Returns true, like {@link #expire} after a success. */
+    boolean grant(long id) {
+        if (context.leases.add(id)) {
+            context.target.admin(Leases.grant(id));
+        }
+        return true;
+    }
+
+    /** Revokes a lease unless it has keys, and returns whether it is gone. */
+    private boolean expire(long id) {
+        if (!context.leases.hasKeys(id) && context.leases.remove(id)) {
+            context.target.admin(Leases.revocation(id));
+        }
+        return !context.leases.hasKeys(id);
+    }
+
+    private static long leaseOf(Message message) {
+        return number(message, "ID") + number(message, "lease");
+    }
+
+    /** Returns 0 if the message has no such field. */
+    private static long number(Message message, String name) {
+        var field = message.getDescriptorForType().findFieldByName(name);
+        return field == null ? 0 : (Long) message.getField(field);
+    }
+
+    private static boolean mayDependOnOrder(RecordedCall call, Status actual) {
         if (call.method.startsWith(Methods.AUTH) || isDenial(describe(actual))) {
             return call.overlapsAdministration;
         }
@@ -116,37 +151,36 @@ final class Calls {
         return error.contains("permission denied") || error.contains("user name is empty");
     }
 
-    void compare(Exchange call, Message request, Message recorded, Status status, Message actual) throws Difference {
-        if (!describe(call.status).equals(describe(status))) {
-            throw new Difference(call.describe(request), "status", describe(call.status), describe(status));
-        }
-        Message expected = Translation.comparable(recorded, call.hasExactRevision());
-        Message found = Translation.comparable(translation.toRecorded(actual), call.hasExactRevision());
+    /** @param actual with the recorded revisions */
+    void compare(RecordedCall call, Message request, Message recorded, Message actual) throws Difference {
+        Message expected = Difference.comparable(recorded, call.kind.hasExactRevision());
+        Message found = Difference.comparable(actual, call.kind.hasExactRevision());
         if (!expected.equals(found)
                 && Messages.parts(request)
                         .anyMatch(part -> part instanceof RangeRequest range && range.getKeysOnly())) {
             // etcd 3.7 leaves these out, unlike Kvorum and earlier releases of etcd.
-            UnaryOperator<Message> withoutLease =
-                    part -> part instanceof KeyValue kv && kv.getValue().isEmpty()
-                            ? kv.toBuilder().clearLease().build()
-                            : part;
-            expected = Messages.rewrite(expected, withoutLease);
-            found = Messages.rewrite(found, withoutLease);
+            Messages.FieldMapper withoutLease = (parent, name, value) -> name.equals("lease")
+                            && parent instanceof KeyValue kv
+                            && kv.getValue().isEmpty()
+                    ? 0L
+                    : value;
+            expected = Messages.mapFields(expected, withoutLease);
+            found = Messages.mapFields(found, withoutLease);
             if (expected.equals(found)) {
-                tally.skip("keys-only ranges' lease IDs, which only one server returned");
+                context.result.skip("keys-only ranges' lease IDs, which only one server returned");
             }
         }
         Difference.requireEqual(() -> call.describe(request), "response", expected, found);
-        tally.responses++;
+        context.result.responses++;
+        context.result.logins += call.method.equals(Methods.AUTHENTICATE) ? 1 : 0;
     }
 
     /** Rethrows a failure that means that the target is unreachable, because that is no verdict. */
     static Status statusOf(StatusRuntimeException failure) {
-        Status status = failure.getStatus();
-        if (status.getCode() == Status.Code.UNAVAILABLE || status.getCode() == Status.Code.DEADLINE_EXCEEDED) {
+        if (Endpoint.isUnreachable(failure)) {
             throw failure;
         }
-        return status;
+        return failure.getStatus();
     }
 
     static String describe(Status status) {

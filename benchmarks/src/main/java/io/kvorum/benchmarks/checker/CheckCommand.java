@@ -1,30 +1,23 @@
 package io.kvorum.benchmarks.checker;
 
+import com.google.common.base.Preconditions;
 import io.kvorum.benchmarks.endpoint.Endpoint;
-import io.kvorum.benchmarks.endpoint.EndpointOptions;
-import io.kvorum.benchmarks.endpoint.RevisionMap;
 import io.kvorum.benchmarks.endpoint.StartingState;
 import io.kvorum.benchmarks.recording.Completeness;
-import io.kvorum.benchmarks.recording.Entry;
 import io.kvorum.benchmarks.recording.Methods;
 import io.kvorum.benchmarks.recording.RecordingReader;
 import io.kvorum.benchmarks.server.MeasuredServer;
 import io.kvorum.benchmarks.server.ServerCommand;
-import io.kvorum.benchmarks.server.ServerOptions;
-import io.kvorum.benchmarks.source.SourceOptions;
+import io.kvorum.benchmarks.source.WorkloadOptions;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.Callable;
-import java.util.function.UnaryOperator;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** The command {@code workload check}. */
@@ -41,21 +34,7 @@ public final class CheckCommand implements Callable<Integer> {
     static final int INCOMPLETE = 2;
 
     @Mixin
-    private SourceOptions workload = new SourceOptions();
-
-    @Parameters(
-            index = "1",
-            arity = "0..1",
-            paramLabel = "NAME=SETTINGS",
-            description =
-                    "Settings for the Kvorum that is started without --endpoints, such as rocksdb=--storage=rocksdb.")
-    private Map<String, String> configuration = new HashMap<>();
-
-    @Mixin
-    private ServerOptions servers = new ServerOptions();
-
-    @Mixin
-    private EndpointOptions target = new EndpointOptions();
+    private WorkloadOptions workload = new WorkloadOptions();
 
     @Option(
             names = "--timeout",
@@ -63,68 +42,69 @@ public final class CheckCommand implements Callable<Integer> {
             description = "How long to wait for a watch event or a lock (default: ${DEFAULT-VALUE}).")
     private int timeoutSeconds = 30;
 
+    @Option(names = "--keep-going", description = "Goes on after a difference, and summarises the differences by kind.")
+    private boolean keepGoing;
+
     @Spec
     private CommandSpec command = CommandSpec.create();
 
     @Override
-    public Integer call() throws IOException, InterruptedException {
-        if (timeoutSeconds <= 0) {
-            throw new IllegalArgumentException("--timeout must be positive");
-        }
+    public Integer call() throws IOException {
+        Preconditions.checkArgument(timeoutSeconds > 0, "--timeout must be positive");
         Duration timeout = Duration.ofSeconds(timeoutSeconds);
         PrintWriter out = command.commandLine().getOut();
-        List<ServerCommand> commands = servers.commands(configuration, 1);
-        if (commands.size() + (target.urls().isEmpty() ? 0 : 1) != 1) {
-            throw new IllegalArgumentException("give either --endpoints or one server to start");
-        }
+        List<ServerCommand> commands = workload.servers(1, false);
+        Preconditions.checkArgument(commands.size() <= 1, "a check starts one server; name only one");
         try (RecordingReader reader = workload.open()) {
             if (commands.isEmpty()) {
-                try (Endpoint server = target.connect(1)) {
-                    return check(reader, server, timeout, out);
+                try (Endpoint server = workload.running.connect(1)) {
+                    return check(reader, server, timeout, keepGoing, out);
                 }
             }
             try (MeasuredServer started = commands.get(0).create()) {
                 started.launch();
                 started.awaitRead(started.members().get(0));
                 try (Endpoint server = new Endpoint(started.connect(1))) {
-                    return check(reader, server, timeout, out);
+                    return check(reader, server, timeout, keepGoing, out);
                 }
             }
         }
     }
 
     /** Prints the verdict, and returns the exit status. Reads the whole file before it changes the target. */
-    static int check(RecordingReader reader, Endpoint server, Duration timeout, PrintWriter out)
-            throws IOException, InterruptedException {
+    static int check(RecordingReader reader, Endpoint server, Duration timeout, boolean keepGoing, PrintWriter out)
+            throws IOException {
         server.requireEmpty();
-        Tally tally = new Tally();
+        CheckResult result = new CheckResult(keepGoing);
         StartingState state = StartingState.read(reader);
-        List<Step> steps = Schedule.read(reader, tally);
+        List<Step> steps = Schedule.read(reader, result);
         if (state.hasUsers()
-                || steps.stream().anyMatch(step -> step.exchange().method.startsWith(Methods.AUTH))) {
+                || steps.stream().anyMatch(step -> step.call().method.startsWith(Methods.AUTH))) {
             server.requireNoUsers();
         }
-        RevisionMap map = state.loadKeys(
-                server,
-                true,
-                entry -> entry instanceof Entry.Lease lease ? new Entry.Lease(lease.id(), Leases.TTL_SECONDS) : entry);
-        state.loadUsers(server, UnaryOperator.identity());
-        String problem = (tally.revisionWentBack ? Completeness.REVISION_WENT_BACK : reader.completeness()).problem();
-        try (Checker checker = new Checker(reader, server, map, tally, timeout)) {
-            try {
-                if (!checker.run(steps) && problem.isEmpty()) {
-                    problem = "the recording lacks revision " + (checker.revision() + 1);
-                }
-            } catch (Difference difference) {
-                tally.print(out);
-                out.println("DIFFERENT at revision " + checker.revision() + " of the recording\n"
-                        + difference.getMessage());
-                return DIFFERENT;
+        boolean proxied = reader.start().timed();
+        String problem = result.revisionWentBack ? Completeness.REVISION_WENT_BACK.problem() : reader.problem();
+        Context context = new Context(reader, state, server, result, timeout);
+        try (Checker checker = new Checker(context)) {
+            if (!checker.run(steps) && problem.isEmpty()) {
+                problem = "the recording lacks revision " + (context.revision() + 1);
             }
+        } catch (Difference difference) {
+            result.print(out, proxied);
+            out.println("DIFFERENT at revision " + context.revision() + " of the recording"
+                    + (keepGoing ? "; the check cannot go on from there\n" : "\n") + difference.getMessage());
+            return DIFFERENT;
         }
-        tally.print(out);
-        if (problem.isEmpty() && tally.revisions + tally.responses == 0) {
+        result.print(out, proxied);
+        if (result.differences() > 0) {
+            out.println(
+                    "DIFFERENT in " + result.differences() + " places" + (problem.isEmpty() ? "" : ", and " + problem));
+            return DIFFERENT;
+        } else if (problem.isEmpty() && result.revisions + result.responses == 0) {
             problem = "the recording has no responses or revisions to compare";
+        } else if (problem.isEmpty() && proxied && result.responses == result.logins) {
+            problem = "the recording has no responses to compare; check that the clients use the proxy,"
+                    + " and neither use the JSON gateway nor update their endpoints from the member list";
         }
         out.println(problem.isEmpty() ? "EQUAL" : "INCOMPLETE: no difference found, but " + problem);
         return problem.isEmpty() ? EQUAL : INCOMPLETE;

@@ -4,18 +4,17 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.grpc.StatusRuntimeException;
 import io.kvorum.api.etcdserverpb.LeaseRevokeRequest;
+import io.kvorum.api.etcdserverpb.WatchCreateRequest;
 import io.kvorum.api.mvccpb.Event;
 import io.kvorum.api.v3electionpb.ResignRequest;
 import io.kvorum.api.v3lockpb.UnlockRequest;
 import io.kvorum.benchmarks.endpoint.Endpoint;
 import io.kvorum.benchmarks.endpoint.Progress;
-import io.kvorum.benchmarks.endpoint.ResponseStream;
-import io.kvorum.benchmarks.endpoint.RevisionMap;
+import io.kvorum.benchmarks.recording.CallKind;
 import io.kvorum.benchmarks.recording.Entry;
-import io.kvorum.benchmarks.recording.RecordingReader;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -24,73 +23,58 @@ final class Checker implements AutoCloseable {
     /** Far below the lifetime of tokens, because a stream cannot be retried with a new one. */
     private static final long LOGIN_NANOS = TimeUnit.MINUTES.toNanos(1);
 
-    private final RecordingReader reader;
-    private final Endpoint target;
-    private final Tally tally;
-    private final Duration timeout;
-    private final Translation translation;
-    private final Leases leases;
+    private final Context context;
     private final Calls calls;
     private final Locks locks;
     private final Watches watches;
-    private final DirectWrites directWrites;
     private @Nullable EventStream allEvents;
-    private long revision;
 
     /** The change whose revision is being created. */
     private Entry.@Nullable Change next;
 
+    /** Whether a recorded call accounts for that change, and whether the target has made it. */
+    private boolean proxied;
+
     private boolean written;
 
-    Checker(RecordingReader reader, Endpoint target, RevisionMap map, Tally tally, Duration timeout) {
-        this.reader = reader;
-        this.target = target;
-        this.tally = tally;
-        this.timeout = timeout;
-        revision = map.start();
-        translation = new Translation(map);
-        leases = new Leases(target);
-        calls = new Calls(reader, target, translation, leases, tally);
-        locks = new Locks(reader, target, calls, tally, timeout);
-        watches = new Watches(reader, target, translation, calls, tally, timeout);
-        directWrites = new DirectWrites(target, leases);
+    Checker(Context context) {
+        this.context = context;
+        calls = new Calls(context);
+        locks = new Locks(context);
+        watches = new Watches(context);
     }
 
-    /** The recorded revision that the check is at. */
-    long revision() {
-        return revision;
-    }
-
-    /** Returns false if the recording lacks a revision that later steps need. */
-    boolean run(List<Step> steps) throws IOException, InterruptedException, Difference {
+    /**
+     * Returns false if the recording lacks a revision that later steps need.
+     *
+     * @throws Difference the first one, or if the check keeps going, one that leaves the target with other data than the recording
+     */
+    boolean run(List<Step> steps) throws IOException, Difference {
         try {
             return runAll(steps);
         } catch (StatusRuntimeException failure) {
-            throw new Difference(
-                    "a write or a stream that repeats the recorded changes",
-                    "status",
-                    "OK",
-                    Calls.describe(Calls.statusOf(failure)));
+            String status = Calls.describe(Calls.statusOf(failure));
+            throw new Difference("a call that repeats the recorded changes", "status", "OK", status);
         }
     }
 
-    private boolean runAll(List<Step> steps) throws IOException, InterruptedException, Difference {
+    private boolean runAll(List<Step> steps) throws IOException, Difference {
         Progress progress = new Progress("Checking", steps.size());
         long loggedIn = System.nanoTime();
         int done = 0;
         for (Step step : steps) {
-            if (step.kind().followsWrite() || step.revision() > revision) {
+            if (step.kind().followsWrite() || step.revision() > context.revision()) {
                 completeRevision();
             }
-            if (step.revision() > revision + (step.kind() == Step.Kind.CHANGE ? 1 : 0)) {
+            if (step.revision() > context.revision() + (step.kind() == Step.Kind.CHANGE ? 1 : 0)) {
                 break;
             }
             if (System.nanoTime() - loggedIn > LOGIN_NANOS) {
                 loggedIn = System.nanoTime();
-                target.forgetTokens();
+                context.target.forgetTokens();
             }
-            if (step.revision() < revision) {
-                tally.skip("responses from a member that was behind the starting state");
+            if (step.revision() < context.revision()) {
+                context.result.skip("responses from a member that was behind the starting state");
             } else {
                 run(step);
             }
@@ -98,34 +82,35 @@ final class Checker implements AutoCloseable {
         }
         completeRevision();
         locks.finish();
+        finishAllEvents();
         return done == steps.size();
     }
 
-    private void run(Step step) throws IOException, InterruptedException, Difference {
-        Exchange call = step.exchange();
+    private void run(Step step) throws IOException, Difference {
+        RecordedCall call = step.call();
         switch (step.kind()) {
-            case CHANGE -> beginRevision(reader.read(step.position(), Entry.Change.class));
-            case WRITE -> written |= calls.check(call);
-            case POSSIBLE_WRITE ->
-                written |= !written && next != null && causes(call.request(reader), next) && calls.check(call);
+            case CHANGE -> beginRevision(step.position());
+            case WRITE, POSSIBLE_WRITE -> {
+                if (step.kind() == Step.Kind.WRITE || (!written && next != null && causes(call.request(), next))) {
+                    proxied = true;
+                    written |= calls.check(call);
+                }
+            }
             case CALL -> {
-                if (!call.sent && calls.check(call) && call.changesUsers()) {
+                if (!call.sent && calls.check(call) && CallKind.changesUsers(call.method)) {
                     // Tokens may be invalid now, and Kvorum may cancel the watch.
-                    target.forgetTokens();
-                    closeAllEvents();
+                    context.target.forgetTokens();
+                    finishAllEvents();
                 }
             }
             case LOCK -> locks.expect(call);
-            case WATCH_CREATED -> watches.create(step);
-            case WATCH_RESPONSE -> watches.receive(step);
-            case OBSERVATION -> watches.observe(step);
-            case STREAM_END -> watches.end(call);
+            case WATCH_CREATED, WATCH_RESPONSE, OBSERVATION, STREAM_END -> watches.run(step);
         }
     }
 
     private boolean causes(Message request, Entry.Change change) {
         if (request instanceof LeaseRevokeRequest revocation) {
-            return directWrites.deletedLease(change) == revocation.getID();
+            return context.leases.endedBy(change) == revocation.getID();
         }
         ByteString key = request instanceof ResignRequest resignation
                 ? resignation.getLeader().getKey()
@@ -136,48 +121,48 @@ final class Checker implements AutoCloseable {
                 && first.getKv().getKey().equals(key);
     }
 
-    private void beginRevision(Entry.Change change) throws IOException, InterruptedException, Difference {
+    private void beginRevision(long position) throws IOException, Difference {
+        Entry.Change change = context.reader.read(position, Entry.Change.class);
         locks.before(change);
         if (allEvents == null) {
-            allEvents = new EventStream(
-                    ResponseStream.watchAll(target, translation.toTarget(change.revision())),
-                    "a watch of all keys",
-                    translation,
-                    timeout);
+            WatchCreateRequest all = Endpoint.watchAll(change.revision()).getCreateRequest();
+            allEvents = new EventStream(context, Entry.ADMINISTRATOR, "a watch of all keys", all);
         }
-        change.events().forEach(event -> leases.grant(event.getKv().getLease()));
-        revision = change.revision();
+        change.events().forEach(event -> calls.grant(event.getKv().getLease()));
+        context.changes.add(position);
         next = change;
+        proxied = false;
         written = false;
     }
 
-    private void completeRevision() throws IOException, InterruptedException, Difference {
+    private void completeRevision() throws IOException, Difference {
         if (next == null || allEvents == null) {
             return;
         }
         if (!written && !locks.send(next)) {
-            directWrites.write(next);
+            boolean expired = new DirectWrites(context.target, context.leases).write(next);
+            context.result.bypassed += expired || proxied ? 0 : 1;
         }
-        for (Event event : next.events()) {
-            allEvents.expect(event, false, 0);
-        }
-        allEvents.expectNoMore(revision);
-        translation.applied(next);
+        allEvents.expect(next.events(), false);
+        allEvents.compareDue();
+        allEvents.expectNoMore(next.revision());
+        next.events().forEach(context.translation::applied);
+        next.events().forEach(context.leases::applied);
         next = null;
-        tally.revisions++;
-        watches.reached(revision);
+        context.result.revisions++;
+        watches.compareDue();
     }
 
-    private void closeAllEvents() {
+    private void finishAllEvents() throws IOException, Difference {
         if (allEvents != null) {
-            allEvents.close();
+            allEvents.finish();
             allEvents = null;
         }
     }
 
     @Override
     public void close() {
-        closeAllEvents();
+        Optional.ofNullable(allEvents).ifPresent(EventStream::close);
         watches.close();
         locks.close();
     }

@@ -1,70 +1,48 @@
 package io.kvorum.benchmarks.checker;
 
-import com.google.protobuf.Message;
-import io.kvorum.api.etcdserverpb.RangeRequest;
-import io.kvorum.api.etcdserverpb.RangeResponse;
+import com.google.common.collect.Comparators;
+import com.google.protobuf.ByteString;
 import io.kvorum.api.etcdserverpb.RequestOp;
 import io.kvorum.api.etcdserverpb.TxnRequest;
 import io.kvorum.api.mvccpb.Event;
-import io.kvorum.api.mvccpb.KeyValue;
 import io.kvorum.benchmarks.endpoint.Endpoint;
+import io.kvorum.benchmarks.endpoint.Leases;
 import io.kvorum.benchmarks.recording.Entry;
-import io.kvorum.benchmarks.recording.Methods;
 import java.util.List;
 
 /** Creates the revisions that no recorded call accounts for: expiries, writes that bypassed the proxy, and the history of a backup. */
-final class DirectWrites {
+record DirectWrites(Endpoint target, Leases leases) {
     /** etcd's default limit. */
     private static final int MAX_TXN_OPERATIONS = 128;
 
-    private final Endpoint target;
-    private final Leases leases;
-
-    DirectWrites(Endpoint target, Leases leases) {
-        this.target = target;
-        this.leases = leases;
-    }
-
-    /** Returns the lease of a change's first key if the change only deletes, and otherwise 0. */
-    long deletedLease(Entry.Change change) {
-        if (!change.events().stream().allMatch(DirectWrites::isDeletion)) {
-            return 0;
+    /** Returns whether the change was the end of a lease. */
+    boolean write(Entry.Change change) {
+        long lease = leases.endedBy(change);
+        List<ByteString> keys =
+                change.events().stream().map(event -> event.getKv().getKey()).toList();
+        // A server deletes the keys of a lease in their order.
+        if (Comparators.isInOrder(keys, ByteString.unsignedLexicographicalComparator()) && leases.remove(lease)) {
+            target.admin(Leases.revocation(lease));
+            return true;
         }
-        Message first = RangeRequest.newBuilder()
-                .setKey(change.events().get(0).getKv().getKey())
-                .build();
-        return ((RangeResponse) target.admin(Methods.RANGE, first))
-                .getKvsList().stream().mapToLong(KeyValue::getLease).sum();
-    }
-
-    void write(Entry.Change change) {
-        long lease = deletedLease(change);
-        if (lease == 0
-                || !leases.expire(
-                        lease,
-                        change.events().stream()
-                                .map(event -> event.getKv().getKey())
-                                .toList())) {
-            target.admin(
-                    Methods.TXN, change.events().size() <= MAX_TXN_OPERATIONS ? change.asTxn() : withRanges(change));
-        }
+        target.admin(keys.size() <= MAX_TXN_OPERATIONS ? change.asTxn() : withRanges(change, keys));
+        return false;
     }
 
     /** Joins consecutive deletions into the ranges that they must have come from. */
-    private TxnRequest withRanges(Entry.Change change) {
+    private TxnRequest withRanges(Entry.Change change, List<ByteString> keys) {
         List<RequestOp> single = change.asTxn().getSuccessList();
         TxnRequest.Builder txn = TxnRequest.newBuilder();
         int next = 0;
         while (next < single.size()) {
-            RequestOp first = single.get(next);
-            int length = first.hasRequestPut() ? 1 : rangeLength(change.events().subList(next, single.size()));
+            RequestOp.Builder operation = txn.addSuccessBuilder().mergeFrom(single.get(next));
+            int length =
+                    operation.hasRequestPut() ? 1 : rangeLength(change.events().subList(next, single.size()));
             next += length;
-            RequestOp.Builder operation = txn.addSuccessBuilder().mergeFrom(first);
             if (length > 1) {
                 operation
                         .getRequestDeleteRangeBuilder()
-                        .setRangeEnd(
-                                change.events().get(next - 1).getKv().getKey().concat(Endpoint.ALL_KEYS));
+                        .setRangeEnd(keys.get(next - 1).concat(Endpoint.ALL_KEYS));
             }
         }
         return txn.build();
@@ -72,23 +50,15 @@ final class DirectWrites {
 
     /** Returns how many of the events, from the first, delete keys that are adjacent on the target. */
     private int rangeLength(List<Event> events) {
-        Message request = RangeRequest.newBuilder()
-                .setKey(events.get(0).getKv().getKey())
-                .setRangeEnd(Endpoint.ALL_KEYS)
-                .setLimit(events.size())
-                .setKeysOnly(true)
-                .build();
-        List<KeyValue> keys = ((RangeResponse) target.admin(Methods.RANGE, request)).getKvsList();
+        var request = Endpoint.allKeys().setKey(events.get(0).getKv().getKey());
+        var keys =
+                target.range(request.setLimit(events.size()).setKeysOnly(true)).getKvsList();
         int length = 1;
         while (length < keys.size()
-                && isDeletion(events.get(length))
+                && events.get(length).getType() == Event.EventType.DELETE
                 && events.get(length).getKv().getKey().equals(keys.get(length).getKey())) {
             length++;
         }
         return length;
-    }
-
-    private static boolean isDeletion(Event event) {
-        return event.getType() == Event.EventType.DELETE;
     }
 }

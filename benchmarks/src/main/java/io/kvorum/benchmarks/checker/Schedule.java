@@ -1,29 +1,27 @@
 package io.kvorum.benchmarks.checker;
 
+import com.google.common.primitives.Longs;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.grpc.Status;
-import io.kvorum.api.etcdserverpb.DeleteRangeResponse;
-import io.kvorum.api.etcdserverpb.PutResponse;
 import io.kvorum.api.etcdserverpb.ResponseHeader;
 import io.kvorum.api.etcdserverpb.WatchRequest;
 import io.kvorum.api.etcdserverpb.WatchResponse;
 import io.kvorum.api.mvccpb.Event;
-import io.kvorum.api.v3electionpb.ProclaimResponse;
 import io.kvorum.benchmarks.endpoint.Endpoint;
 import io.kvorum.benchmarks.endpoint.Progress;
+import io.kvorum.benchmarks.recording.CallKind;
+import io.kvorum.benchmarks.recording.Completeness;
 import io.kvorum.benchmarks.recording.Entry;
 import io.kvorum.benchmarks.recording.Methods;
 import io.kvorum.benchmarks.recording.RecordingReader;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
-import java.util.stream.LongStream;
 
 /** Reads the calls and changes of a recording, and sorts them into the order in which the server executed them. */
 final class Schedule {
@@ -31,42 +29,34 @@ final class Schedule {
     private static final long WATCH_DELAY_MICROS = 1_000_000;
 
     /** A request without a response yet, with what was known when it was sent. */
-    private record Pending(Exchange exchange, long revision, long administrations) {}
+    private record Pending(RecordedCall call, long administrations) {}
 
-    private record Ended(Exchange exchange, long revision, long micros) {}
+    private record Ended(RecordedCall call, long revision, long micros) {}
 
-    /** The steps so far of a watch or an observer. */
-    private static final class Subscription {
-        final Exchange exchange;
-        long revision;
-
-        Subscription(Exchange exchange, long revision) {
-            this.exchange = exchange;
-            this.revision = revision;
-        }
-    }
-
-    private record Call(Entry.Open open, Queue<Pending> pending, Map<Long, Subscription> subscriptions) {}
+    private record GrpcStream(Entry.Open open, Queue<Pending> pending, Map<Long, RecordedCall> subscriptions) {}
 
     private final RecordingReader reader;
-    private final Tally tally;
+    private final CheckResult result;
     private final List<Step> steps = new ArrayList<>();
-    private final Map<Long, Call> calls = new LinkedHashMap<>();
+    private final Map<Long, GrpcStream> streams = new LinkedHashMap<>();
     private final Queue<Ended> recentlyEnded = new ArrayDeque<>();
+    private final RecordedCall none;
     private long position;
+    private long lastChange;
     private long highestRevision;
     private long administrationsStarted;
     private long administrationsEnded;
 
-    private Schedule(RecordingReader reader, Tally tally) {
+    private Schedule(RecordingReader reader, CheckResult result) {
         this.reader = reader;
-        this.tally = tally;
+        this.result = result;
+        none = new RecordedCall(reader, "", "", 0);
         highestRevision = reader.start().revision();
     }
 
     /** Reads from the end of the starting state. Counts the calls that get no step. */
-    static List<Step> read(RecordingReader reader, Tally tally) throws IOException {
-        Schedule schedule = new Schedule(reader, tally);
+    static List<Step> read(RecordingReader reader, CheckResult result) throws IOException {
+        Schedule schedule = new Schedule(reader, result);
         schedule.readAll();
         schedule.steps.sort(Step.ORDER);
         return schedule.steps;
@@ -74,9 +64,9 @@ final class Schedule {
 
     private void readAll() throws IOException {
         Progress progress = new Progress("Reading the recording", reader.size());
-        for (position = reader.position();
-                position < reader.size() && !tally.revisionWentBack;
-                progress.update(position)) {
+        position = reader.position();
+        while (position < reader.size() && !result.revisionWentBack) {
+            progress.update(position);
             reader.seek(position);
             Entry entry = reader.next();
             long next = reader.position();
@@ -84,126 +74,131 @@ final class Schedule {
                 change(change);
             } else if (entry instanceof Entry.Open open) {
                 open(open);
-            } else if (entry instanceof Entry.Request request && calls.containsKey(request.call())) {
-                request(calls.get(request.call()), request.message());
-            } else if (entry instanceof Entry.Response response && calls.containsKey(response.call())) {
-                response(calls.get(response.call()), response);
-            } else if (entry instanceof Entry.Close close && calls.containsKey(close.call())) {
-                close(
-                        calls.remove(close.call()),
-                        close.code().toStatus().withDescription(close.description()),
-                        close.micros());
+            } else if (entry instanceof Entry.Request request && streams.containsKey(request.call())) {
+                request(streams.get(request.call()), request.message());
+            } else if (entry instanceof Entry.Response response && streams.containsKey(response.call())) {
+                response(streams.get(response.call()), response);
+            } else if (entry instanceof Entry.Close close && streams.containsKey(close.call())) {
+                Status status = close.code().toStatus().withDescription(close.description());
+                close(streams.remove(close.call()), status, close.micros());
             }
             position = next;
         }
-        for (Call call : calls.values()) {
-            close(call, Status.CANCELLED, 0);
+        for (GrpcStream stream : streams.values()) {
+            close(stream, Status.CANCELLED, 0);
         }
     }
 
     private void change(Entry.Change change) {
-        steps.add(new Step(change.revision(), Step.Kind.CHANGE, position, Exchange.NONE, position));
+        steps.add(new Step(change.revision(), Step.Kind.CHANGE, position, none, position));
+        lastChange = change.revision();
         highestRevision = Math.max(highestRevision, change.revision());
         while (!recentlyEnded.isEmpty() && recentlyEnded.element().revision() < change.revision()) {
             Ended ended = recentlyEnded.remove();
-            ended.exchange().overlapsWrite |= change.micros() - ended.micros() < WATCH_DELAY_MICROS;
+            ended.call().overlapsWrite |= change.micros() - ended.micros() < WATCH_DELAY_MICROS;
         }
     }
 
     private void open(Entry.Open open) {
         String method = open.method();
         if (Methods.find(method).isEmpty()) {
-            tally.skip("calls of methods that etcd does not have");
+            result.skip("calls of methods that etcd does not have");
         } else if (method.startsWith("etcdserverpb.Cluster/") || method.startsWith("etcdserverpb.Maintenance/")) {
-            tally.skip("calls about members and maintenance, such as Status");
+            result.skip("calls about members and maintenance, such as Status");
+        } else if (method.startsWith(Methods.AUTH) && !usersAreKnown()) {
+            result.skip("calls about users and roles, because the recording is incomplete");
         } else {
-            calls.put(open.call(), new Call(open, new ArrayDeque<>(1), new LinkedHashMap<>()));
+            streams.put(open.call(), new GrpcStream(open, new ArrayDeque<>(1), new LinkedHashMap<>()));
         }
     }
 
-    private void request(Call call, ByteString message) {
-        Exchange exchange = new Exchange(call.open().user(), call.open().method(), position);
+    /** Only a recording that has ended well shows that no user or role was changed outside the proxy. */
+    private boolean usersAreKnown() {
+        return reader.completeness() == Completeness.COMPLETE;
+    }
+
+    private void request(GrpcStream stream, ByteString message) {
+        String user = usersAreKnown() ? stream.open().user() : Entry.ADMINISTRATOR;
+        RecordedCall call = new RecordedCall(reader, user, stream.open().method(), position);
         try {
-            if (Methods.request(exchange.method, message) instanceof WatchRequest watch && !watch.hasCreateRequest()) {
+            if (Methods.request(call.method, message) instanceof WatchRequest watch && !watch.hasCreateRequest()) {
                 return;
             }
         } catch (IllegalArgumentException malformed) {
-            tally.skip("malformed requests");
+            result.skip("malformed requests");
             return;
         }
-        exchange.overlapsAdministration = administrationsStarted > administrationsEnded;
-        administrationsStarted += exchange.isAdministration() ? 1 : 0;
-        call.pending().add(new Pending(exchange, highestRevision, administrationsStarted));
+        call.overlapsAdministration = administrationsStarted > administrationsEnded;
+        administrationsStarted += call.isAdministration() ? 1 : 0;
+        call.revision = highestRevision;
+        stream.pending().add(new Pending(call, administrationsStarted));
     }
 
-    private void response(Call call, Entry.Response entry) {
-        Message response = Methods.response(call.open().method(), entry.message());
+    private void response(GrpcStream stream, Entry.Response entry) {
+        Message response = Methods.response(stream.open().method(), entry.message());
         long revision = Methods.revision(response);
         highestRevision = Math.max(highestRevision, revision);
-        Pending pending = call.pending().peek();
+        Pending pending = stream.pending().peek();
         if (response instanceof WatchResponse watch) {
-            watchResponse(call, watch);
-        } else if (pending != null && call.open().method().equals(Methods.OBSERVE)) {
-            Subscription observer =
-                    call.subscriptions().computeIfAbsent(0L, id -> new Subscription(pending.exchange(), revision));
-            add(observer, Step.Kind.OBSERVATION, revision);
+            watchResponse(stream, watch);
+        } else if (pending != null && stream.open().method().equals(Methods.OBSERVE)) {
+            if (stream.subscriptions().put(0L, pending.call()) == null) {
+                pending.call().revision = revision;
+            }
+            add(pending.call(), Step.Kind.OBSERVATION, revision);
         } else if (pending != null) {
-            Exchange exchange = pending.exchange();
-            exchange.responsePositions = LongStream.concat(
-                            Arrays.stream(exchange.responsePositions), LongStream.of(position))
-                    .toArray();
-            if (!exchange.method.equals(Methods.RANGE_STREAM)) {
-                complete(call.pending().remove(), response, entry.micros());
+            RecordedCall call = pending.call();
+            call.responsePositions = Longs.concat(call.responsePositions, new long[] {position});
+            if (!call.method.equals(Methods.RANGE_STREAM)) {
+                complete(stream.pending().remove(), response, entry.micros());
             }
         }
     }
 
-    private void watchResponse(Call call, WatchResponse response) {
+    private void watchResponse(GrpcStream stream, WatchResponse response) {
         long revision = response.getHeader().getRevision();
-        if (response.getCreated() && !call.pending().isEmpty()) {
-            Subscription watch = new Subscription(end(call.pending().remove()), revision);
+        if (response.getCreated() && !stream.pending().isEmpty()) {
+            RecordedCall watch = end(stream.pending().remove());
+            watch.revision = revision;
             add(watch, Step.Kind.WATCH_CREATED, revision);
             if (!response.getCanceled()) {
-                call.subscriptions().put(response.getWatchId(), watch);
+                stream.subscriptions().put(response.getWatchId(), watch);
             }
         } else if (response.getWatchId() == -1 && !response.getCanceled()) {
-            call.subscriptions().values().forEach(watch -> add(watch, Step.Kind.WATCH_RESPONSE, revision));
-        } else if (call.subscriptions().containsKey(response.getWatchId())) {
-            Subscription watch = call.subscriptions().get(response.getWatchId());
+            stream.subscriptions().values().forEach(watch -> add(watch, Step.Kind.WATCH_RESPONSE, revision));
+        } else if (stream.subscriptions().containsKey(response.getWatchId())) {
+            RecordedCall watch = stream.subscriptions().get(response.getWatchId());
             List<Event> events = response.getEventsList();
             // At its first event, so that a later compaction cannot overtake the target's watcher.
-            add(
-                    watch,
-                    Step.Kind.WATCH_RESPONSE,
-                    events.isEmpty() ? revision : events.get(0).getKv().getModRevision());
+            long first = events.isEmpty() ? revision : events.get(0).getKv().getModRevision();
+            add(watch, Step.Kind.WATCH_RESPONSE, first);
             events.forEach(event ->
                     watch.revision = Math.max(watch.revision, event.getKv().getModRevision()));
             if (response.getCanceled()) {
-                add(call.subscriptions().remove(response.getWatchId()), Step.Kind.STREAM_END, 0);
+                add(stream.subscriptions().remove(response.getWatchId()), Step.Kind.STREAM_END, lastChange);
             }
         }
     }
 
-    private void add(Subscription subscription, Step.Kind kind, long revision) {
-        subscription.revision = Math.max(subscription.revision, revision);
-        steps.add(new Step(
-                subscription.revision, kind, subscription.exchange.requestPosition, subscription.exchange, position));
+    private void add(RecordedCall call, Step.Kind kind, long revision) {
+        call.revision = Math.max(call.revision, revision);
+        steps.add(new Step(call.revision, kind, call.requestPosition, call, position));
     }
 
-    private void close(Call call, Status status, long micros) throws IOException {
-        call.subscriptions().values().forEach(subscription -> add(subscription, Step.Kind.STREAM_END, 0));
-        boolean subscribes = call.open().method().equals(Methods.WATCH)
-                || call.open().method().equals(Methods.OBSERVE);
-        for (Pending pending : call.pending()) {
-            Exchange exchange = pending.exchange();
-            if (status.isOk() && exchange.responsePositions.length > 0) {
-                complete(pending, exchange.response(reader), micros);
+    private void close(GrpcStream stream, Status status, long micros) throws IOException {
+        stream.subscriptions().values().forEach(call -> add(call, Step.Kind.STREAM_END, lastChange));
+        boolean subscribes = stream.open().method().equals(Methods.WATCH)
+                || stream.open().method().equals(Methods.OBSERVE);
+        for (Pending pending : stream.pending()) {
+            RecordedCall call = pending.call();
+            if (status.isOk() && call.responsePositions.length > 0) {
+                complete(pending, call.response(), micros);
             } else if (!subscribes && isRepeatable(status)) {
-                exchange.status = status;
+                call.status = status;
                 complete(pending, ResponseHeader.getDefaultInstance(), micros);
-            } else if (call.subscriptions().isEmpty() || exchange.method.equals(Methods.WATCH)) {
+            } else if (stream.subscriptions().isEmpty() || call.method.equals(Methods.WATCH)) {
                 end(pending);
-                tally.skip("calls that were cancelled, timed out or got no response");
+                result.skip("calls that were cancelled, timed out or got no response");
             }
         }
     }
@@ -222,41 +217,34 @@ final class Schedule {
         };
     }
 
-    private Exchange end(Pending pending) {
-        Exchange exchange = pending.exchange();
-        exchange.overlapsAdministration |= administrationsStarted > pending.administrations();
-        exchange.overlapsWrite = highestRevision > pending.revision();
-        administrationsEnded += exchange.isAdministration() ? 1 : 0;
-        return exchange;
+    private RecordedCall end(Pending pending) {
+        RecordedCall call = pending.call();
+        call.overlapsAdministration |= administrationsStarted > pending.administrations();
+        call.overlapsWrite = highestRevision > call.revision;
+        administrationsEnded += call.isAdministration() ? 1 : 0;
+        return call;
     }
 
     private void complete(Pending pending, Message response, long micros) {
-        Exchange exchange = end(pending);
+        RecordedCall call = end(pending);
         long revision = Methods.revision(response);
-        // A compaction or a change to users is ordered after the calls that it overlaps, because they may have preceded
-        // it.
-        long order = exchange.isAdministration() ? position : exchange.requestPosition;
+        // A compaction or a change to users is ordered after the calls that it overlaps, which may have preceded it.
+        long order = call.isAdministration() ? position : call.requestPosition;
         Step.Kind kind = Step.Kind.CALL;
-        if (!exchange.status.isOk() || !exchange.hasExactRevision()) {
-            boolean lock = exchange.isLock() && exchange.status.isOk();
+        if (!call.status.isOk() || !call.kind.hasExactRevision()) {
+            boolean lock = call.kind == CallKind.LOCK && call.status.isOk();
             kind = lock ? Step.Kind.LOCK : kind;
-            revision = lock ? pending.revision() : Math.max(revision, pending.revision());
-            recentlyEnded.add(new Ended(exchange, revision, micros));
-        } else if (exchange.isPossibleWrite()) {
-            steps.add(new Step(revision, Step.Kind.POSSIBLE_WRITE, order, exchange, 0));
-        } else if (Messages.parts(response).anyMatch(Schedule::wrote)) {
-            if (revision <= pending.revision()) {
-                tally.revisionWentBack = true;
+            revision = lock ? call.revision : Math.max(revision, call.revision);
+            recentlyEnded.add(new Ended(call, revision, micros));
+        } else if (call.kind == CallKind.POSSIBLE_WRITE) {
+            steps.add(new Step(revision, Step.Kind.POSSIBLE_WRITE, order, call, 0));
+        } else if (call.kind == CallKind.WRITE && CallKind.changedKeys(response)) {
+            if (revision <= call.revision) {
+                result.revisionWentBack = true;
                 return;
             }
             kind = Step.Kind.WRITE;
         }
-        steps.add(new Step(revision, kind, order, exchange, 0));
-    }
-
-    private static boolean wrote(Message response) {
-        return response instanceof PutResponse
-                || response instanceof ProclaimResponse
-                || (response instanceof DeleteRangeResponse deletion && deletion.getDeleted() > 0);
+        steps.add(new Step(revision, kind, order, call, 0));
     }
 }

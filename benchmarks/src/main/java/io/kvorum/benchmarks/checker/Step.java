@@ -9,7 +9,7 @@ import java.util.Comparator;
  * @param order among the steps of a revision that do not write
  * @param position of its {@link Entry.Change}, or of a stream's {@link Entry.Response}; otherwise unused
  */
-record Step(long revision, Kind kind, long order, Exchange exchange, long position) {
+record Step(long revision, Kind kind, long order, RecordedCall call, long position) {
     static final Comparator<Step> ORDER = Comparator.comparingLong(Step::revision)
             .thenComparingInt(step -> step.kind.phase)
             .thenComparingLong(Step::order);

@@ -2,103 +2,75 @@ package io.kvorum.benchmarks.checker;
 
 import com.google.protobuf.Message;
 import io.kvorum.api.etcdserverpb.RangeRequest;
-import io.kvorum.api.etcdserverpb.RangeResponse;
-import io.kvorum.api.etcdserverpb.WatchCreateRequest;
 import io.kvorum.api.etcdserverpb.WatchRequest;
 import io.kvorum.api.etcdserverpb.WatchResponse;
 import io.kvorum.api.mvccpb.Event;
 import io.kvorum.api.mvccpb.KeyValue;
 import io.kvorum.api.v3electionpb.LeaderResponse;
 import io.kvorum.benchmarks.endpoint.Endpoint;
-import io.kvorum.benchmarks.endpoint.ResponseStream;
+import io.kvorum.benchmarks.endpoint.Exchange;
 import io.kvorum.benchmarks.recording.Entry;
-import io.kvorum.benchmarks.recording.Methods;
-import io.kvorum.benchmarks.recording.RecordingReader;
 import java.io.IOException;
-import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Queue;
 
-/** Repeats watches and the observers of elections, each on its own stream. */
+/** Repeats watches and the observers of elections, each on its own stream. A stream is closed at its first difference. */
 final class Watches implements AutoCloseable {
-    /** @param from the first revision whose events the target can deliver */
-    private record Watch(
-            EventStream stream,
-            String subject,
-            long from,
-            boolean withPrevious,
-            boolean startIsCompacted,
-            Queue<Event> expected) {}
-
-    private final RecordingReader reader;
-    private final Endpoint target;
-    private final Translation translation;
-    private final Calls calls;
-    private final Tally tally;
-    private final Duration timeout;
-    private final Map<Exchange, Watch> watches = new HashMap<>();
-    private final Map<Exchange, ResponseStream> observers = new HashMap<>();
+    private final Context context;
+    private final Map<RecordedCall, EventStream> watches = new HashMap<>();
+    private final Map<RecordedCall, Exchange> observers = new HashMap<>();
 
     /** The watches whose last recorded response has events of revisions that the target has yet to reach. */
-    private final Map<Exchange, Watch> ahead = new LinkedHashMap<>();
+    private final Map<RecordedCall, EventStream> ahead = new LinkedHashMap<>();
 
-    Watches(
-            RecordingReader reader,
-            Endpoint target,
-            Translation translation,
-            Calls calls,
-            Tally tally,
-            Duration timeout) {
-        this.reader = reader;
-        this.target = target;
-        this.translation = translation;
-        this.calls = calls;
-        this.tally = tally;
-        this.timeout = timeout;
+    Watches(Context context) {
+        this.context = context;
     }
 
-    private Message response(Step step) throws IOException {
-        return Methods.response(
-                step.exchange().method,
-                reader.read(step.position(), Entry.Response.class).message());
+    void run(Step step) throws IOException, Difference {
+        RecordedCall call = step.call();
+        try {
+            switch (step.kind()) {
+                case WATCH_CREATED -> create(call, (WatchResponse) call.response(step.position()));
+                case WATCH_RESPONSE -> receive(call, (WatchResponse) call.response(step.position()));
+                case OBSERVATION -> observe(call, ((LeaderResponse) call.response(step.position())).getKv());
+                default -> {
+                    if (watches.containsKey(call)) {
+                        watches.get(call).finish();
+                    }
+                    close(call);
+                }
+            }
+        } catch (Difference difference) {
+            close(call);
+            context.report(difference);
+        }
     }
 
-    void create(Step step) throws IOException, InterruptedException, Difference {
-        Exchange call = step.exchange();
-        WatchResponse recorded = (WatchResponse) response(step);
+    private void create(RecordedCall call, WatchResponse recorded) throws IOException, Difference {
         String refusal = recorded.getCancelReason();
         if (refusal.contains("duplicate watch ID")
                 || Endpoint.isStaleToken(refusal)
                 || (recorded.getCanceled() && call.user.equals(Entry.ADMINISTRATOR))) {
-            tally.skip("watches that were refused because of their ID or token");
+            context.result.skip("watches that were refused because of their ID or token");
             return;
         }
-        WatchCreateRequest request = ((WatchRequest) call.request(reader)).getCreateRequest();
-        long start = request.getStartRevision();
-        long from = Math.max(start == 0 ? step.revision() + 1 : start, translation.start() + 1);
-        WatchRequest.Builder sent = WatchRequest.newBuilder()
-                .setCreateRequest(
-                        request.toBuilder().setStartRevision(start <= 0 ? start : translation.toTarget(from)));
-        String subject = call.describe(request);
-        EventStream stream = new EventStream(
-                new ResponseStream(target, call.user, Methods.WATCH, sent.build()), subject, translation, timeout);
-        watches.put(
-                call,
-                new Watch(stream, subject, from, request.getPrevKv(), from < calls.compacted(), new ArrayDeque<>()));
-        WatchResponse actual = stream.next("response", "created");
+        var request = ((WatchRequest) call.request()).getCreateRequest();
+        EventStream watch = new EventStream(context, call.user, call.describe(request), request);
+        watches.put(call, watch);
+        WatchResponse actual = watch.next("response", "created");
         if (actual.getCanceled() || recorded.getCanceled()) {
-            end(call);
+            close(call);
         }
         if (actual.getCanceled() != recorded.getCanceled() && call.overlapsAdministration) {
-            tally.skip(Tally.OVERLAP);
+            context.result.skip(CheckResult.OVERLAP);
             return;
         }
-        Difference.requireEqual(() -> subject, "response", outcome(recorded), outcome(actual));
-        tally.responses++;
+        Difference.requireEqual(() -> watch.subject, "response", outcome(recorded), outcome(actual));
+        context.result.responses++;
     }
 
     private static WatchResponse outcome(WatchResponse response) {
@@ -109,91 +81,83 @@ final class Watches implements AutoCloseable {
                 .build();
     }
 
-    void receive(Step step) throws IOException, InterruptedException, Difference {
-        Watch watch = watches.get(step.exchange());
-        WatchResponse recorded = (WatchResponse) response(step);
+    private void receive(RecordedCall call, WatchResponse recorded) throws Difference {
+        EventStream watch = watches.get(call);
         for (Event event : recorded.getEventsList()) {
-            if (watch != null && event.getKv().getModRevision() >= watch.from()) {
-                watch.expected().add(event);
+            if (watch != null && event.getKv().getModRevision() >= watch.from) {
+                watch.expect(List.of(event), recorded.getFragment());
             } else {
-                tally.skip("watch events from before the starting state, or of watches that were not repeated");
+                context.result.skip(
+                        "watch events from before the starting state, or of watches that were not repeated");
             }
         }
         if (watch == null) {
             return;
         }
-        ahead.put(step.exchange(), watch);
-        reached(step.revision());
-        if (recorded.getCompactRevision() > 0 && watch.startIsCompacted()) {
-            WatchResponse actual = watch.stream().next("response", "cancelled by a compaction");
+        ahead.put(call, watch);
+        context.result.events += watch.compareDue();
+        if (recorded.getCompactRevision() > 0 && watch.startIsCompacted) {
+            String expected = "cancelled by a compaction";
+            WatchResponse actual = watch.next("response", expected);
             if (!actual.getCanceled() || actual.getCompactRevision() == 0) {
-                throw new Difference(
-                        watch.subject(),
-                        "response",
-                        "cancelled by a compaction",
-                        Translation.comparable(actual, false));
+                throw new Difference(watch.subject, "response", expected, Difference.comparable(actual, false));
             }
-            tally.responses++;
+            context.result.responses++;
         } else if (recorded.getCompactRevision() > 0
                 || !recorded.getCancelReason().isEmpty()) {
-            tally.skip("cancellations of watches by the server");
+            context.result.skip("cancellations of watches by the server");
         } else if (recorded.getEventsCount() == 0 && !recorded.getCanceled()) {
             // A progress notification promises that all events up to its revision have been delivered.
-            watch.stream().expectNoMore(recorded.getHeader().getRevision());
+            watch.expectNoMore(recorded.getHeader().getRevision());
         }
     }
 
     /** Compares the recorded events up to the target's revision. */
-    void reached(long revision) throws InterruptedException, Difference {
-        for (Watch watch : ahead.values()) {
-            while (!watch.expected().isEmpty()
-                    && watch.expected().element().getKv().getModRevision() <= revision) {
-                watch.stream().expect(watch.expected().remove(), watch.withPrevious(), calls.compacted());
-                tally.events++;
+    void compareDue() throws Difference {
+        for (var watch : new LinkedHashMap<>(ahead).entrySet()) {
+            try {
+                context.result.events += watch.getValue().compareDue();
+            } catch (Difference difference) {
+                close(watch.getKey());
+                context.report(difference);
             }
         }
-        ahead.values().removeIf(watch -> watch.expected().isEmpty());
+        ahead.values().removeIf(watch -> !watch.isAhead());
     }
 
     /** An observer may miss a leader that is replaced at once, so the target may report more leaders than the recording has. */
-    void observe(Step step) throws IOException, InterruptedException, Difference {
-        Exchange call = step.exchange();
-        Message request = call.request(reader);
-        KeyValue recorded = ((LeaderResponse) response(step)).getKv();
-        if (!observers.containsKey(call) && recorded.getModRevision() < step.revision() && !isCurrent(recorded)) {
-            tally.skip(Tally.OVERLAP);
+    private void observe(RecordedCall call, KeyValue recorded) throws IOException, Difference {
+        Message request = call.request();
+        if (!observers.containsKey(call) && recorded.getModRevision() < context.revision() && !isCurrent(recorded)) {
+            context.result.skip(CheckResult.OVERLAP);
             return;
         }
-        ResponseStream stream =
-                observers.computeIfAbsent(call, key -> new ResponseStream(target, call.user, call.method, request));
+        Exchange stream =
+                observers.computeIfAbsent(call, key -> new Exchange(context.target, call.user, call.method, request));
         KeyValue actual;
         do {
-            if (!(stream.next(timeout) instanceof LeaderResponse response)) {
-                throw new Difference(
-                        call.describe(request), "leader", recorded, "nothing within " + timeout.toSeconds() + " s");
-            }
-            actual = (KeyValue) translation.toRecorded(response.getKv());
+            actual = ((LeaderResponse) context.next(stream, call.describe(request), "leader", recorded)).getKv();
         } while (!actual.equals(recorded) && !isCurrent(actual));
         Difference.requireEqual(() -> call.describe(request), "leader", recorded, actual);
-        tally.events++;
+        context.result.events++;
     }
 
     private boolean isCurrent(KeyValue recorded) {
-        Message response = target.admin(
-                Methods.RANGE,
-                RangeRequest.newBuilder().setKey(recorded.getKey()).build());
-        return ((RangeResponse) translation.toRecorded(response)).getKvsList().contains(recorded);
+        var current = context.target.range(RangeRequest.newBuilder().setKey(recorded.getKey()));
+        return current.getKvsList().stream()
+                .map(context.translation::toRecorded)
+                .anyMatch(recorded::equals);
     }
 
-    void end(Exchange call) {
-        Optional.ofNullable(watches.remove(call))
-                .ifPresent(watch -> watch.stream().close());
-        Optional.ofNullable(observers.remove(call)).ifPresent(ResponseStream::close);
+    private void close(RecordedCall call) {
+        ahead.remove(call);
+        Optional.ofNullable(watches.remove(call)).ifPresent(EventStream::close);
+        Optional.ofNullable(observers.remove(call)).ifPresent(Exchange::close);
     }
 
     @Override
     public void close() {
-        watches.values().forEach(watch -> watch.stream().close());
-        observers.values().forEach(ResponseStream::close);
+        watches.values().forEach(EventStream::close);
+        observers.values().forEach(Exchange::close);
     }
 }

@@ -1,8 +1,9 @@
 package io.kvorum.benchmarks.endpoint;
 
+import com.google.common.base.Preconditions;
 import com.google.protobuf.ByteString;
-import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
+import com.google.protobuf.MessageOrBuilder;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientInterceptors;
@@ -20,33 +21,35 @@ import io.kvorum.api.etcdserverpb.AuthUserListRequest;
 import io.kvorum.api.etcdserverpb.AuthUserListResponse;
 import io.kvorum.api.etcdserverpb.AuthenticateRequest;
 import io.kvorum.api.etcdserverpb.AuthenticateResponse;
+import io.kvorum.api.etcdserverpb.LeaseGrantResponse;
 import io.kvorum.api.etcdserverpb.LeaseLeasesRequest;
 import io.kvorum.api.etcdserverpb.LeaseLeasesResponse;
+import io.kvorum.api.etcdserverpb.LeaseStatus;
 import io.kvorum.api.etcdserverpb.RangeRequest;
 import io.kvorum.api.etcdserverpb.RangeResponse;
+import io.kvorum.api.etcdserverpb.WatchRequest;
 import io.kvorum.benchmarks.load.LoadConnections;
 import io.kvorum.benchmarks.recording.Entry;
 import io.kvorum.benchmarks.recording.Methods;
+import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Connections to a server, on which calls are made as the users of a recording. All these users get the same password: that of
  * {@code --user}, or else a random one. A failed call throws {@link StatusRuntimeException}. Thread-safe.
  */
 public final class Endpoint implements AutoCloseable {
-    public static final Metadata.Key<String> TOKEN = Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER);
-
     /** As both the key and the end of a range, selects all keys. */
     public static final ByteString ALL_KEYS = ByteString.copyFrom(new byte[1]);
 
     private static final String ROOT = "root";
-    private static final long TIMEOUT_SECONDS = 60;
+    private static final Metadata.Key<String> TOKEN = Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private final LoadConnections connections;
     private final AuthenticateRequest administrator;
@@ -94,11 +97,26 @@ public final class Endpoint implements AutoCloseable {
         }
     }
 
-    /** Retries failed connections now. By itself, gRPC waits up to two minutes. */
+    /** Drops the first connection, which may be dead without notice. The next call connects at once. */
     public void reconnect() {
-        for (int i = 0; i < connections.size(); i++) {
-            connections.of(i).resetConnectBackoff();
+        connections.of(0).enterIdle();
+    }
+
+    /** Whether the server responds at all, even if it has no leader or requires a login. */
+    public boolean isReachable(Duration timeout) {
+        try {
+            var check = Methods.raw("grpc.health.v1.Health/Check");
+            ClientCalls.blockingUnaryCall(
+                    connections.of(0), check, CallOptions.DEFAULT.withDeadlineAfter(timeout), new byte[0]);
+            return true;
+        } catch (StatusRuntimeException failure) {
+            return !isUnreachable(failure);
         }
+    }
+
+    public static boolean isUnreachable(StatusRuntimeException failure) {
+        Status.Code code = failure.getStatus().getCode();
+        return code == Status.Code.UNAVAILABLE || code == Status.Code.DEADLINE_EXCEEDED;
     }
 
     /** Makes all users log in again. Call it after a change to users or roles. */
@@ -113,24 +131,49 @@ public final class Endpoint implements AutoCloseable {
 
     /** Waits for the response. The parts of a streamed response are merged. */
     public Message call(String user, String method, Message request) {
+        return call(0, user, method, request);
+    }
+
+    private Message call(int connection, String user, String method, Message request) {
         try {
-            return send(channel(0, user), method, request);
+            return send(channel(connection, user), method, request);
         } catch (StatusRuntimeException failure) {
             if (!isStaleToken(String.valueOf(failure.getMessage()))) {
                 throw failure;
             }
             forgetTokens();
-            return send(channel(0, user), method, request);
+            return send(channel(connection, user), method, request);
         }
     }
 
-    /** Calls with all permissions. */
-    public Message admin(String method, Message request) {
-        return call(Entry.ADMINISTRATOR, method, request);
+    /** Calls a request's method with all permissions. */
+    public Message admin(MessageOrBuilder request) {
+        return admin(0, request);
+    }
+
+    private Message admin(int connection, MessageOrBuilder request) {
+        Message built = request instanceof Message.Builder builder ? builder.build() : (Message) request;
+        return call(connection, Entry.ADMINISTRATOR, Methods.of(built), built);
+    }
+
+    /** Reads with all permissions. */
+    public RangeResponse range(RangeRequest.Builder request) {
+        return (RangeResponse) admin(request);
+    }
+
+    public static RangeRequest.Builder allKeys() {
+        return RangeRequest.newBuilder().setKey(ALL_KEYS).setRangeEnd(ALL_KEYS);
+    }
+
+    /** Returns the request for a watch of all keys from a revision on. */
+    public static WatchRequest watchAll(long revision) {
+        WatchRequest.Builder request = WatchRequest.newBuilder();
+        request.getCreateRequestBuilder().setKey(ALL_KEYS).setRangeEnd(ALL_KEYS).setStartRevision(revision);
+        return request.build();
     }
 
     private static Message send(Channel channel, String method, Message request) {
-        CallOptions options = CallOptions.DEFAULT.withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+        CallOptions options = CallOptions.DEFAULT.withDeadlineAfter(TIMEOUT);
         ByteString response = ByteString.EMPTY;
         Iterator<byte[]> parts =
                 ClientCalls.blockingServerStreamingCall(channel, Methods.raw(method), options, request.toByteArray());
@@ -142,38 +185,32 @@ public final class Endpoint implements AutoCloseable {
 
     /** Fills in the password that a recorded request lacks. Returns other requests unchanged. */
     public Message withPassword(Message request) {
-        FieldDescriptor password = request.getDescriptorForType().findFieldByName("password");
-        if (password == null
-                || (request instanceof AuthUserAddRequest add
-                        && add.getOptions().getNoPassword())) {
-            return request;
-        }
-        return request.toBuilder()
-                .setField(password, administrator.getPassword())
-                .build();
+        var password = request.getDescriptorForType().findFieldByName("password");
+        boolean none =
+                request instanceof AuthUserAddRequest add && add.getOptions().getNoPassword();
+        return password == null || none
+                ? request
+                : request.toBuilder()
+                        .setField(password, administrator.getPassword())
+                        .build();
     }
 
     /** Returns the current revision. */
     public long revision() {
-        return Methods.revision(admin(
-                Methods.RANGE,
-                RangeRequest.newBuilder().setKey(ALL_KEYS).setCountOnly(true).build()));
+        return Methods.revision(range(allKeys().clearRangeEnd().setCountOnly(true)));
     }
 
     /**
-     * Refuses a server with data. If the server has authentication enabled, its users are accepted, and all later calls are made as
-     * {@code --user}.
+     * Refuses a server with data, and connections that lead to different clusters. If the server has authentication enabled, its users
+     * are accepted, and all later calls are made as {@code --user}.
      *
-     * @throws IllegalStateException if the server has keys, leases, or users or roles that are not in use
+     * @throws IllegalStateException if a server has keys, leases, or users or roles that are not in use
      */
     public void requireEmpty() {
-        RangeRequest all = RangeRequest.newBuilder()
-                .setKey(ALL_KEYS)
-                .setRangeEnd(ALL_KEYS)
-                .setCountOnly(true)
-                .build();
         try {
-            refuse(((RangeResponse) admin(Methods.RANGE, all)).getCount(), "keys");
+            for (int i = 0; i < connections.size(); i++) {
+                refuse(((RangeResponse) admin(i, allKeys().setCountOnly(true))).getCount(), "keys");
+            }
         } catch (StatusRuntimeException failure) {
             if (String.valueOf(failure.getMessage()).contains("user name is empty")) {
                 throw new IllegalStateException(
@@ -183,14 +220,30 @@ public final class Endpoint implements AutoCloseable {
             }
             throw failure;
         }
-        refuse(
-                ((LeaseLeasesResponse) admin(Methods.LEASE_LEASES, LeaseLeasesRequest.getDefaultInstance()))
-                        .getLeasesCount(),
-                "leases");
-        ownAuthentication = authEnabled();
+        refuse(leases().size(), "leases");
+        ownAuthentication = authStatus().getEnabled();
         if (!ownAuthentication) {
             refuse(users().size(), "users");
             refuse(roles().size(), "roles");
+        }
+        if (connections.size() > 1) {
+            requireOneCluster();
+        }
+    }
+
+    /** Clusters that were started with the same flags have the same ID, so only a write that all connections see is proof. */
+    private void requireOneCluster() {
+        long lease = ((LeaseGrantResponse) admin(Leases.grant(0))).getID();
+        try {
+            for (int i = 1; i < connections.size(); i++) {
+                admin(i, allKeys().setCountOnly(true)); // waits until this member has applied the grant
+                var seen = (LeaseLeasesResponse) admin(i, LeaseLeasesRequest.newBuilder());
+                Preconditions.checkState(
+                        seen.getLeasesCount() == 1 && seen.getLeases(0).getID() == lease,
+                        "the URLs in --endpoints are not members of one cluster; name only members of one empty cluster");
+            }
+        } finally {
+            admin(Leases.revocation(lease));
         }
     }
 
@@ -203,33 +256,34 @@ public final class Endpoint implements AutoCloseable {
 
     /** Throws {@link IllegalStateException} if {@link #requireEmpty} found authentication enabled. */
     public void requireNoUsers() {
-        if (ownAuthentication) {
-            throw new IllegalStateException(
-                    "the recording has its own users, but the target has authentication enabled; use a target without authentication");
-        }
+        Preconditions.checkState(
+                !ownAuthentication,
+                "the recording has its own users, but the target has authentication enabled; use a target without authentication");
     }
 
-    public boolean authEnabled() {
+    /** The revision is 0 for etcd 3.4, which has no such method. */
+    public AuthStatusResponse authStatus() {
         try {
-            return ((AuthStatusResponse) admin(Methods.AUTH + "AuthStatus", AuthStatusRequest.getDefaultInstance()))
-                    .getEnabled();
+            return (AuthStatusResponse) admin(AuthStatusRequest.newBuilder());
         } catch (StatusRuntimeException failure) {
             if (failure.getStatus().getCode() != Status.Code.UNIMPLEMENTED) {
                 throw failure;
             }
-            // etcd 3.4 has no AuthStatus.
-            return !logIn(administrator.getName()).isEmpty();
+            boolean enabled = !logIn(administrator.getName()).isEmpty();
+            return AuthStatusResponse.newBuilder().setEnabled(enabled).build();
         }
     }
 
+    public List<LeaseStatus> leases() {
+        return ((LeaseLeasesResponse) admin(LeaseLeasesRequest.newBuilder())).getLeasesList();
+    }
+
     public List<String> users() {
-        return ((AuthUserListResponse) admin(Methods.AUTH + "UserList", AuthUserListRequest.getDefaultInstance()))
-                .getUsersList();
+        return ((AuthUserListResponse) admin(AuthUserListRequest.newBuilder())).getUsersList();
     }
 
     public List<String> roles() {
-        return ((AuthRoleListResponse) admin(Methods.AUTH + "RoleList", AuthRoleListRequest.getDefaultInstance()))
-                .getRolesList();
+        return ((AuthRoleListResponse) admin(AuthRoleListRequest.newBuilder())).getRolesList();
     }
 
     @Override

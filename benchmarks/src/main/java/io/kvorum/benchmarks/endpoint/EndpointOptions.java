@@ -1,60 +1,57 @@
 package io.kvorum.benchmarks.endpoint;
 
+import com.google.common.base.Preconditions;
 import io.grpc.netty.GrpcSslContexts;
 import io.grpc.netty.NettyChannelBuilder;
 import io.kvorum.api.etcdserverpb.AuthenticateRequest;
 import io.kvorum.benchmarks.load.LoadConnections;
+import io.kvorum.client.http2.PemFiles;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
-import java.io.File;
-import java.net.URI;
+import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntFunction;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 
-/** The command-line options for connecting to a running server. */
+/** The command-line options for connecting to a running server, as kvorumctl has them. */
 public final class EndpointOptions {
     private static final String PASSWORD_VARIABLE = "ETCDCTL_PASSWORD";
 
-    @Option(
-            names = "--endpoints",
-            split = ",",
-            paramLabel = "URL",
-            converter = UrlConverter.class,
-            description = "The client URLs of a running etcd or Kvorum.")
-    private List<URI> urls = List.of();
+    @Option(names = "--endpoints", split = ",", paramLabel = "URL", description = "The URLs of a running server.")
+    private List<String> urls = List.of();
 
-    @Option(
-            names = "--cacert",
-            paramLabel = "FILE",
-            description = "CA bundle for https endpoints (default: the JVM's).")
-    private @Nullable File caBundle;
+    @Option(names = "--cacert", paramLabel = "FILE", description = "CA bundle (default: the JVM's).")
+    private @Nullable Path caBundle;
 
     @Option(names = "--cert", paramLabel = "FILE", description = "Client certificate.")
-    private @Nullable File certificate;
+    private @Nullable Path certificate;
 
-    @Option(names = "--key", paramLabel = "FILE", description = "Key of the client certificate, in PKCS #8 format.")
-    private @Nullable File key;
+    @Option(names = "--key", paramLabel = "FILE", description = "Key of the client certificate.")
+    private @Nullable Path key;
 
     @Option(
-            names = "--user",
-            paramLabel = "NAME[:PASSWORD]",
-            description = "Logs in as this user. The password may be in " + PASSWORD_VARIABLE + " instead.")
+            names = "--insecure-transport",
+            arity = "0..1",
+            fallbackValue = "true",
+            description = "If false, HOST:PORT means TLS even without other TLS options.")
+    private boolean plain = true;
+
+    @Option(names = "--insecure-skip-tls-verify", description = "Accepts any server certificate; for tests only.")
+    private boolean trustAll;
+
+    @Option(names = "--user", paramLabel = "NAME[:PASSWORD]", description = "Logs in as this user.")
     private @Nullable String user;
 
-    /** Takes {@code HOST:PORT} for an http URL, as etcdctl does. */
-    static final class UrlConverter implements ITypeConverter<URI> {
-        @Override
-        public URI convert(String text) {
-            return URI.create(text.contains("://") ? text : "http://" + text);
-        }
-    }
+    @Option(names = "--password", description = "The password of --user (default: " + PASSWORD_VARIABLE + ").")
+    private @Nullable String password;
 
-    public List<URI> urls() {
+    private List<Address> addresses = List.of();
+
+    public List<String> urls() {
         return urls;
     }
 
@@ -62,74 +59,73 @@ public final class EndpointOptions {
         return certificate != null;
     }
 
-    /** Throws {@link IllegalArgumentException} if the options contradict each other. */
+    /** Reads the TLS files. Throws {@link IllegalArgumentException} if they are unusable, or if the options contradict each other. */
     public void validate() {
-        boolean tlsFiles = caBundle != null || certificate != null;
-        for (URI url : urls) {
-            boolean https = "https".equals(url.getScheme());
-            if (!(https || "http".equals(url.getScheme())) || url.getHost() == null || url.getPort() < 0) {
-                throw new IllegalArgumentException("each of --endpoints must be http://HOST:PORT or https://HOST:PORT");
-            }
-            if (tlsFiles && !https) {
-                throw new IllegalArgumentException("--cacert and --cert need https endpoints");
-            }
-        }
-        if ((certificate == null) != (key == null)) {
-            throw new IllegalArgumentException("use --cert and --key together");
-        }
-        if (user != null && !user.contains(":") && System.getenv(PASSWORD_VARIABLE) == null) {
-            throw new IllegalArgumentException(
-                    "--user needs a password: use NAME:PASSWORD or set " + PASSWORD_VARIABLE);
+        Preconditions.checkArgument((certificate == null) == (key == null), "use --cert and --key together");
+        login();
+        // Only once, because a file may be a pipe.
+        if (addresses.isEmpty()) {
+            boolean tlsFiles = caBundle != null || certificate != null;
+            var parsed = urls.stream()
+                    .map(url -> io.kvorum.client.http2.Endpoint.of(url, tlsFiles || trustAll || !plain))
+                    .toList();
+            SslContext tls = parsed.stream().anyMatch(url -> url.secure()) ? tls() : null;
+            addresses = parsed.stream()
+                    .map(url -> new Address(url, url.secure() ? tls : null))
+                    .toList();
         }
     }
 
-    /** Validates the options, and spreads the connections over the endpoints. */
-    public Endpoint connect(int connections) {
-        if (urls.isEmpty()) {
-            throw new IllegalArgumentException(
-                    "--endpoints is missing; give the server's URL, such as http://127.0.0.1:2379");
-        }
+    /** Returns the address for a connection. Connections are spread over the endpoints by their numbers. */
+    public Address address(int connection) {
+        Preconditions.checkArgument(
+                !urls.isEmpty(), "--endpoints is missing; give the server's URL, such as http://127.0.0.1:2379");
         validate();
-        return new Endpoint(new LoadConnections(connections, builders()), login());
+        return addresses.get(connection % addresses.size());
+    }
+
+    /** Makes at least one connection to each endpoint. */
+    public Endpoint connect(int connections) {
+        address(0);
+        int count = Math.max(connections, urls.size());
+        return new Endpoint(
+                new LoadConnections(count, builders(), i -> address(i).isUnixSocket()), login());
     }
 
     /** Returns the address and the security settings of each connection, by its number. */
     public IntFunction<NettyChannelBuilder> builders() {
-        SslContext tls = urls.stream().anyMatch(url -> url.getScheme().equals("https")) ? tls() : null;
-        return i -> {
-            URI url = urls.get(i % urls.size());
-            NettyChannelBuilder builder =
-                    NettyChannelBuilder.forTarget("dns:///" + url.getHost() + ":" + url.getPort());
-            return url.getScheme().equals("https") ? builder.sslContext(tls) : builder.usePlaintext();
-        };
+        return connection -> address(connection).channelBuilder();
     }
 
     /** Empty without {@code --user}. */
     public Optional<AuthenticateRequest> login() {
-        return Optional.ofNullable(user)
-                .map(text -> text.split(":", 2))
-                .map(parts -> AuthenticateRequest.newBuilder()
-                        .setName(parts[0])
-                        .setPassword(
-                                parts.length == 2 ? parts[1] : System.getenv().getOrDefault(PASSWORD_VARIABLE, ""))
-                        .build());
+        if (user == null) {
+            return Optional.empty();
+        }
+        String[] parts = password == null ? user.split(":", 2) : new String[] {user, password};
+        String secret = parts.length == 2 ? parts[1] : System.getenv(PASSWORD_VARIABLE);
+        if (secret == null) {
+            throw new IllegalArgumentException(
+                    "--user needs a password: use NAME:PASSWORD or set " + PASSWORD_VARIABLE);
+        }
+        var login = AuthenticateRequest.newBuilder().setName(parts[0]).setPassword(secret);
+        return Optional.of(login.build());
     }
 
     private SslContext tls() {
         try {
-            SslContextBuilder builder = GrpcSslContexts.forClient();
-            if (caBundle != null) {
-                builder.trustManager(caBundle);
+            SslContextBuilder builder = GrpcSslContexts.forClient().endpointIdentificationAlgorithm("HTTPS");
+            if (trustAll) {
+                builder.trustManager(InsecureTrustManagerFactory.INSTANCE);
+            } else if (caBundle != null) {
+                builder.trustManager(PemFiles.trustManager(caBundle));
             }
-            if (certificate != null) {
-                builder.keyManager(certificate, key);
+            if (certificate != null && key != null) {
+                builder.keyManager(PemFiles.keyManager(certificate, key));
             }
             return builder.build();
         } catch (SSLException | IllegalArgumentException unusable) {
-            throw new IllegalStateException(
-                    unusable.getMessage() + "; check --cacert, --cert and --key, and convert a key that is not in"
-                            + " PKCS #8 format with 'openssl pkey'",
-                    unusable);
+            throw new IllegalArgumentException(unusable.getMessage() + "; check --cacert, --cert and --key", unusable);
         }
     }
 }

@@ -8,7 +8,6 @@ import io.kvorum.api.etcdserverpb.AuthRoleAddRequest;
 import io.kvorum.api.etcdserverpb.AuthRoleGrantPermissionRequest;
 import io.kvorum.api.etcdserverpb.AuthUserAddRequest;
 import io.kvorum.api.etcdserverpb.AuthUserGrantRoleRequest;
-import io.kvorum.api.etcdserverpb.LeaseGrantRequest;
 import io.kvorum.api.etcdserverpb.PutRequest;
 import io.kvorum.api.etcdserverpb.TxnRequest;
 import io.kvorum.api.mvccpb.KeyValue;
@@ -18,16 +17,14 @@ import io.kvorum.benchmarks.recording.RecordingException;
 import io.kvorum.benchmarks.recording.RecordingReader;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
-import java.util.function.UnaryOperator;
+import java.util.function.LongUnaryOperator;
 
 /** Loads the starting state of a recording into a target, through etcd's API. Values stay in the file until they are sent. */
 public final class StartingState {
@@ -41,7 +38,8 @@ public final class StartingState {
 
     private final RecordingReader reader;
     private final List<Write> writes = new ArrayList<>();
-    private final List<Entry.Lease> leases = new ArrayList<>();
+    private final Set<Long> leases = new LinkedHashSet<>();
+    private final Map<ByteString, Long> leasesByKey = new HashMap<>();
     private final List<Entry.Role> roles = new ArrayList<>();
     private final List<Entry.User> users = new ArrayList<>();
     private boolean authEnabled;
@@ -64,8 +62,13 @@ public final class StartingState {
                 if (kv.getCreateRevision() < kv.getModRevision()) {
                     state.writes.add(new Write(kv.getCreateRevision(), position, true));
                 }
+                if (kv.getLease() != 0) {
+                    // The lease may have expired while the recorder was reading the keys.
+                    state.leases.add(kv.getLease());
+                    state.leasesByKey.put(kv.getKey(), kv.getLease());
+                }
             } else if (entry instanceof Entry.Lease lease) {
-                state.leases.add(lease);
+                state.leases.add(lease.id());
             } else if (entry instanceof Entry.Role role) {
                 state.roles.add(role);
             } else if (entry instanceof Entry.User user) {
@@ -80,44 +83,53 @@ public final class StartingState {
         }
     }
 
-    public List<Entry.Lease> leases() {
-        return List.copyOf(leases);
+    /** Returns the leases of a target that has just loaded this state. */
+    public Leases leases() {
+        return new Leases(leases, leasesByKey);
     }
 
     public boolean hasUsers() {
         return !users.isEmpty() || !roles.isEmpty();
     }
 
+    /** Gives each recorded revision its own, so that all comparisons of revisions keep their results. Later ones must follow in order. */
+    public Translation loadExactly(Endpoint target) throws IOException {
+        Translation.Loaded loaded = load(target, true, Copy.ONLY);
+        long offset = loaded.base() - loaded.start();
+        // Clients use huge revisions to mean "no limit".
+        return new Translation(Copy.ONLY, loaded, later -> later > Long.MAX_VALUE / 2 ? later : later + offset);
+    }
+
     /**
-     * Grants the leases and writes the keys, in the order of their revisions.
+     * Writes many keys in each revision, which is much faster.
      *
-     * @param exact whether each recorded revision gets its own, so that all comparisons of revisions keep their results. Otherwise
-     *     keys are written in batches, which is much faster
-     * @param adapt may change each {@link Entry.Key} and {@link Entry.Lease}
+     * @param later returns the target's last revision at or before a recorded one after this state, or 0 if there is none yet
      */
-    public RevisionMap loadKeys(Endpoint target, boolean exact, UnaryOperator<Entry> adapt) throws IOException {
-        Set<Long> granted = new HashSet<>(Set.of(0L));
-        for (Entry.Lease lease : leases) {
-            grant(target, (Entry.Lease) adapt.apply(lease), granted);
-        }
+    public Translation loadInBatches(Endpoint target, Copy copy, LongUnaryOperator later) throws IOException {
+        return new Translation(copy, load(target, false, copy), later);
+    }
+
+    /** Grants the leases and writes the keys, in the order of their revisions. */
+    private Translation.Loaded load(Endpoint target, boolean exact, Copy copy) throws IOException {
+        leases.forEach(lease -> target.admin(copy.translate(Leases.grant(lease))));
         long resume = reader.position();
         long[] recorded = writes.stream().mapToLong(Write::revision).distinct().toArray();
         long[] loaded = new long[recorded.length];
         Map<ByteString, Long> versionOffsets = new HashMap<>();
         Progress progress = new Progress("Loading the starting state", recorded.length);
-        Batch batch = new Batch(target, loaded);
+        Map<ByteString, PutRequest> batch = new LinkedHashMap<>();
+        long batchBytes = 0;
+        long revision = target.revision();
         int next = 0;
         for (int i = 0; i < recorded.length; i++) {
             List<PutRequest> puts = new ArrayList<>();
             for (; next < writes.size() && writes.get(next).revision() == recorded[i]; next++) {
                 Write write = writes.get(next);
-                KeyValue kv = ((Entry.Key) adapt.apply(reader.read(write.position(), Entry.Key.class))).keyValue();
+                KeyValue kv = reader.read(write.position(), Entry.Key.class).keyValue();
                 // Locks and elections compare create revisions, and their keys have leases.
                 boolean twice = kv.getCreateRevision() < kv.getModRevision() && (exact || kv.getLease() != 0);
                 PutRequest.Builder put = PutRequest.newBuilder().setKey(kv.getKey());
                 if (!write.creation()) {
-                    // The lease may have expired while the recorder was reading the keys.
-                    grant(target, new Entry.Lease(kv.getLease(), TimeUnit.DAYS.toSeconds(365)), granted);
                     puts.add(put.setValue(kv.getValue()).setLease(kv.getLease()).build());
                     long offset = kv.getVersion() - (twice ? 2 : 1);
                     if (offset > 0) {
@@ -127,117 +139,55 @@ public final class StartingState {
                     puts.add(put.build());
                 }
             }
-            if (exact || !batch.fits(puts)) {
-                batch.send(i);
+            long bytes = puts.stream().mapToLong(PutRequest::getSerializedSize).sum();
+            boolean full = exact || batch.size() + puts.size() > BATCH_KEYS || batchBytes + bytes > BATCH_BYTES;
+            if (full || puts.stream().anyMatch(put -> batch.containsKey(put.getKey()))) {
+                revision = send(target, copy, batch, revision);
+                batchBytes = 0;
             }
-            batch.add(puts);
+            puts.forEach(put -> batch.put(put.getKey(), put));
+            batchBytes += bytes;
+            loaded[i] = revision + (batch.isEmpty() ? 0 : 1);
             progress.update(i);
         }
-        batch.send(recorded.length);
+        revision = send(target, copy, batch, revision);
         reader.seek(resume);
-        return new RevisionMap(reader.start().revision(), batch.revision, recorded, loaded, versionOffsets);
+        return new Translation.Loaded(reader.start().revision(), revision, recorded, loaded, versionOffsets);
     }
 
-    private static void grant(Endpoint target, Entry.Lease lease, Set<Long> granted) {
-        if (granted.add(lease.id())) {
-            target.admin(
-                    Methods.LEASE_GRANT,
-                    LeaseGrantRequest.newBuilder()
-                            .setID(lease.id())
-                            .setTTL(lease.ttlSeconds())
-                            .build());
-        }
+    /** Empties a batch into one revision. Takes and returns the target's current revision. */
+    private static long send(Endpoint target, Copy copy, Map<ByteString, PutRequest> batch, long revision) {
+        TxnRequest.Builder txn = TxnRequest.newBuilder();
+        batch.values().forEach(put -> txn.addSuccessBuilder().setRequestPut(put));
+        batch.clear();
+        return txn.getSuccessCount() == 0 ? revision : Methods.revision(target.admin(copy.translate(txn.build())));
     }
 
-    /**
-     * Adds the roles and users, and enables authentication if it was enabled.
-     *
-     * @param adapt may change each {@link Entry.Role}
-     */
-    public void loadUsers(Endpoint target, UnaryOperator<Entry> adapt) {
-        if (hasUsers()) {
-            target.requireNoUsers();
-        }
-        for (Entry.Role recorded : roles) {
-            var role = ((Entry.Role) adapt.apply(recorded)).role();
-            String name = role.getName().toStringUtf8();
-            target.admin(
-                    Methods.AUTH + "RoleAdd",
-                    AuthRoleAddRequest.newBuilder().setName(name).build());
+    /** Adds the roles with their permissions in each copy, adds the users, and enables authentication if it was enabled. */
+    public void loadUsers(Endpoint target, List<Copy> copies) {
+        for (Entry.Role role : roles) {
+            String name = role.role().getName().toStringUtf8();
+            target.admin(AuthRoleAddRequest.newBuilder().setName(name));
             // The role root reports a permission for all keys that cannot be granted.
-            for (Permission permission : name.equals("root") ? List.<Permission>of() : role.getKeyPermissionList()) {
-                target.admin(
-                        Methods.AUTH + "RoleGrantPermission",
-                        AuthRoleGrantPermissionRequest.newBuilder()
-                                .setName(name)
-                                .setPerm(permission)
-                                .build());
+            for (Permission permission :
+                    name.equals("root") ? List.<Permission>of() : role.role().getKeyPermissionList()) {
+                var grant = AuthRoleGrantPermissionRequest.newBuilder()
+                        .setName(name)
+                        .setPerm(permission);
+                copies.forEach(copy -> target.admin(copy.translate(grant.build())));
             }
         }
         for (Entry.User user : users) {
             String name = user.user().getName().toStringUtf8();
-            target.admin(
-                    Methods.AUTH + "UserAdd",
-                    target.withPassword(AuthUserAddRequest.newBuilder()
-                            .setName(name)
-                            .setOptions(UserAddOptions.getDefaultInstance())
-                            .build()));
+            var add = AuthUserAddRequest.newBuilder().setName(name).setOptions(UserAddOptions.getDefaultInstance());
+            target.admin(target.withPassword(add.build()));
             for (String role : user.user().getRolesList()) {
-                target.admin(
-                        Methods.AUTH + "UserGrantRole",
-                        AuthUserGrantRoleRequest.newBuilder()
-                                .setUser(name)
-                                .setRole(role)
-                                .build());
+                target.admin(AuthUserGrantRoleRequest.newBuilder().setUser(name).setRole(role));
             }
         }
         if (authEnabled) {
-            target.admin(Methods.AUTH + "AuthEnable", AuthEnableRequest.getDefaultInstance());
+            target.admin(AuthEnableRequest.newBuilder());
             target.forgetTokens();
-        }
-    }
-
-    /** The puts of consecutive recorded revisions, which become one revision on the target. */
-    private static final class Batch {
-        private final Endpoint target;
-        private final long[] loaded;
-        private final Map<ByteString, PutRequest> puts = new LinkedHashMap<>();
-        private long bytes;
-        private int first;
-        private long revision;
-
-        Batch(Endpoint target, long[] loaded) {
-            this.target = target;
-            this.loaded = loaded;
-            revision = target.revision();
-        }
-
-        boolean fits(List<PutRequest> more) {
-            return puts.size() + more.size() <= BATCH_KEYS
-                    && bytes + size(more) <= BATCH_BYTES
-                    && more.stream().noneMatch(put -> puts.containsKey(put.getKey()));
-        }
-
-        void add(List<PutRequest> more) {
-            more.forEach(put -> puts.put(put.getKey(), put));
-            bytes += size(more);
-        }
-
-        private static long size(List<PutRequest> puts) {
-            return puts.stream().mapToLong(PutRequest::getSerializedSize).sum();
-        }
-
-        /** @param end the index of the first recorded revision that is not in this batch */
-        void send(int end) {
-            if (!puts.isEmpty()) {
-                TxnRequest.Builder txn = TxnRequest.newBuilder();
-                puts.values().forEach(put -> txn.addSuccessBuilder().setRequestPut(put));
-                revision = Methods.revision(target.admin(Methods.TXN, txn.build()));
-            }
-            Arrays.fill(loaded, first, end, revision);
-            first = end;
-            puts.clear();
-            bytes = 0;
         }
     }
 }

@@ -2,28 +2,35 @@ package io.kvorum.benchmarks.recorder;
 
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
+import com.google.common.collect.ConcurrentHashMultiset;
+import com.google.common.collect.Multiset;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
-import io.grpc.Metadata;
 import io.grpc.Status;
 import io.kvorum.api.etcdserverpb.AuthenticateRequest;
 import io.kvorum.api.etcdserverpb.AuthenticateResponse;
-import io.kvorum.benchmarks.endpoint.Endpoint;
+import io.kvorum.benchmarks.recording.CallKind;
 import io.kvorum.benchmarks.recording.Entry;
+import io.kvorum.benchmarks.recording.Messages;
 import io.kvorum.benchmarks.recording.Methods;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
 
 /** Turns the messages of calls into entries without secrets. Tokens stay in memory, to tell each call's user. Thread-safe. */
 final class CallRecorder {
-    private static final Metadata.Key<String> AUTHORIZATION =
-            Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER);
     private static final Set<String> SECRET_FIELDS = Set.of("password", "hashedPassword", "token");
 
-    private final EntryQueue entries;
+    final EntryQueue entries;
+
+    /** The methods of the calls that have changed users or roles. */
+    final Multiset<String> userChanges = ConcurrentHashMultiset.create();
+
     private final String userWithoutToken;
+    private final AtomicInteger connections = new AtomicInteger();
     private final AtomicLong calls = new AtomicLong();
     private final Cache<String, String> usersByToken =
             CacheBuilder.newBuilder().maximumSize(100_000).build();
@@ -33,11 +40,14 @@ final class CallRecorder {
         this.userWithoutToken = userWithoutToken;
     }
 
-    Call open(int connection, String method, Metadata headers) {
-        String token = headers.containsKey(Endpoint.TOKEN) ? headers.get(Endpoint.TOKEN) : headers.get(AUTHORIZATION);
+    int nextConnection() {
+        return connections.getAndIncrement();
+    }
+
+    Call open(int connection, String method, @Nullable CharSequence token) {
         String user = token == null
                 ? userWithoutToken
-                : Objects.requireNonNullElse(usersByToken.getIfPresent(token), Entry.ADMINISTRATOR);
+                : Objects.requireNonNullElse(usersByToken.getIfPresent(token.toString()), Entry.ADMINISTRATOR);
         Call call = new Call(calls.incrementAndGet(), method);
         entries.add(new Entry.Open(call.id, entries.micros(), connection, user, method), method.length());
         return call;
@@ -53,13 +63,14 @@ final class CallRecorder {
             this.method = method;
         }
 
-        void request(byte[] message) {
+        void request(ByteString message) {
             ByteString kept = withoutSecrets(message, Methods::request);
             entries.add(new Entry.Request(id, entries.micros(), kept), kept.size());
         }
 
-        void response(byte[] message) {
+        void response(ByteString message) {
             ByteString kept = withoutSecrets(message, Methods::response);
+            userChanges.add(method, CallKind.changesUsers(method) ? 1 : 0);
             entries.add(new Entry.Response(id, entries.micros(), kept), kept.size());
         }
 
@@ -68,17 +79,17 @@ final class CallRecorder {
             entries.add(new Entry.Close(id, entries.micros(), status.getCode(), description), description.length());
         }
 
-        private ByteString withoutSecrets(byte[] bytes, BiFunction<String, ByteString, Message> parser) {
+        private ByteString withoutSecrets(ByteString bytes, BiFunction<String, ByteString, Message> parser) {
             // A snapshot holds the hashes of passwords, and an unknown method may hold anything.
             if (method.equals(Methods.SNAPSHOT) || Methods.find(method).isEmpty()) {
                 return ByteString.EMPTY;
             }
             if (!method.startsWith(Methods.AUTH)) {
-                return ByteString.copyFrom(bytes);
+                return bytes;
             }
             Message message;
             try {
-                message = parser.apply(method, ByteString.copyFrom(bytes));
+                message = parser.apply(method, bytes);
             } catch (IllegalArgumentException malformed) {
                 return ByteString.EMPTY;
             }
@@ -87,13 +98,8 @@ final class CallRecorder {
             } else if (message instanceof AuthenticateResponse login) {
                 usersByToken.put(login.getToken(), loginName);
             }
-            Message.Builder kept = message.newBuilderForType();
-            message.getAllFields().forEach((field, value) -> {
-                if (!SECRET_FIELDS.contains(field.getName())) {
-                    kept.setField(field, value);
-                }
-            });
-            return kept.build().toByteString();
+            return Messages.mapFields(message, (parent, name, value) -> SECRET_FIELDS.contains(name) ? "" : value)
+                    .toByteString();
         }
     }
 }

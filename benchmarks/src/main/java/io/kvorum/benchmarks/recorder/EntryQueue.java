@@ -1,12 +1,15 @@
 package io.kvorum.benchmarks.recorder;
 
+import io.grpc.Status;
 import io.kvorum.benchmarks.recording.Completeness;
 import io.kvorum.benchmarks.recording.Entry;
 import io.kvorum.benchmarks.recording.RecordingWriter;
 import java.io.IOException;
-import java.util.ArrayDeque;
 import java.util.Objects;
-import java.util.Queue;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -15,27 +18,33 @@ import org.jspecify.annotations.Nullable;
  * recording ends there and is marked as incomplete, and later entries are discarded. Thread-safe.
  */
 final class EntryQueue {
+    static final String SMALL_HEAP =
+            "large messages did not fit in its heap; enlarge it, as with JDK_JAVA_OPTIONS=-Xmx8g";
+
+    private static final String BACKLOG = "its backlog was too large; use a faster disk or a larger heap";
+
     /** An estimate of the heap that an entry takes beyond its message. */
     private static final int ENTRY_BYTES = 128;
-
-    private record Queued(Entry entry, long bytes) {}
 
     private final RecordingWriter writer;
     private final long limitBytes;
     private final Consumer<String> warnings;
     private final long startNanos = System.nanoTime();
-    private final Thread thread = new Thread(this::writeAll, "recording-writer");
-    private final Queue<Queued> queue = new ArrayDeque<>();
-    private long queuedBytes;
+    private final ExecutorService thread = Executors.newSingleThreadExecutor();
+    private final AtomicLong queuedBytes = new AtomicLong();
+    private long partialBytes;
     private boolean callsEnded;
-    private @Nullable Completeness outcome;
+    private boolean hasGaps;
+    private volatile String cause = "";
+    private volatile @Nullable Completeness outcome;
+
+    /** Whether an entry was lost, so that later ones would follow a hole. Only the writing thread uses it. */
+    private boolean broken;
 
     EntryQueue(RecordingWriter writer, long limitBytes, Consumer<String> warnings) {
         this.writer = writer;
         this.limitBytes = limitBytes;
         this.warnings = warnings;
-        thread.setDaemon(true);
-        thread.start();
     }
 
     long micros() {
@@ -43,17 +52,32 @@ final class EntryQueue {
     }
 
     synchronized void add(Entry entry, long messageBytes) {
-        if (outcome != null || (callsEnded && !(entry instanceof Entry.Change))) {
-            return;
+        addPartial(0);
+        if (outcome == null && (!callsEnded || entry instanceof Entry.Change)) {
+            queuedBytes.addAndGet(ENTRY_BYTES + messageBytes);
+            thread.execute(() -> write(entry, ENTRY_BYTES + messageBytes));
         }
-        // One entry may exceed the limit, because a single large response is no sign of a slow disk.
-        if (queuedBytes > limitBytes) {
-            end(Completeness.OVERLOADED);
-            return;
+    }
+
+    /** Counts the bytes of messages that have not yet arrived whole; a negative number releases them. */
+    synchronized void addPartial(long bytes) {
+        partialBytes += bytes;
+        if (queuedBytes.get() + partialBytes > limitBytes) {
+            end(Completeness.OVERLOADED, partialBytes > queuedBytes.get() ? SMALL_HEAP : BACKLOG);
         }
-        queue.add(new Queued(entry, ENTRY_BYTES + messageBytes));
-        queuedBytes += ENTRY_BYTES + messageBytes;
-        notifyAll();
+    }
+
+    /** Notes a gap. The recording goes on, but will be incomplete. */
+    synchronized void missed(String reason) {
+        if (outcome == null) {
+            hasGaps = true;
+            thread.execute(() -> write(note(reason), 0));
+            warnings.accept("The recording will be incomplete: " + reason + ".");
+        }
+    }
+
+    private Entry note(String text) {
+        return new Entry.Close(Entry.NOTE, micros(), Status.Code.DATA_LOSS, text);
     }
 
     /** Accepts only changes from now on. */
@@ -61,72 +85,73 @@ final class EntryQueue {
         callsEnded = true;
     }
 
-    synchronized boolean hasEnded() {
+    boolean hasEnded() {
         return outcome != null;
     }
 
-    /** Accepts no more entries. The first outcome counts. */
-    synchronized void end(Completeness completeness) {
+    /** Accepts no more entries. The first outcome counts. The reason may be empty. */
+    synchronized void end(Completeness completeness, String reason) {
         if (outcome == null) {
-            outcome = completeness;
-            notifyAll();
+            cause = reason;
+            outcome = hasGaps && completeness == Completeness.COMPLETE ? Completeness.CHANGES_LOST : completeness;
+            thread.execute(this::closeFile);
+            thread.shutdown();
         }
     }
 
     /** Waits until the file is closed, after {@link #end}. */
     Completeness awaitFile() throws InterruptedException {
-        thread.join();
+        thread.awaitTermination(Long.MAX_VALUE, TimeUnit.DAYS);
         return outcome();
     }
 
-    private synchronized Completeness outcome() {
+    private Completeness outcome() {
         return Objects.requireNonNull(outcome);
     }
 
-    private synchronized boolean isEmpty() {
-        return queue.isEmpty();
+    private void write(Entry entry, long bytes) {
+        boolean last = queuedBytes.addAndGet(-bytes) == 0;
+        try {
+            if (!broken) {
+                writer.append(entry);
+                if (last) {
+                    writer.flush();
+                }
+            }
+        } catch (IOException failure) {
+            fail(Completeness.WRITE_FAILED, String.valueOf(failure.getMessage()));
+        } catch (OutOfMemoryError full) {
+            // An entry is encoded before any of it is written, so the file is intact.
+            fail(Completeness.OVERLOADED, SMALL_HEAP);
+        }
     }
 
-    private synchronized @Nullable Entry take() throws InterruptedException {
-        while (queue.isEmpty() && outcome == null) {
-            wait();
-        }
-        Queued next = queue.poll();
-        if (next == null) {
-            return null;
-        }
-        queuedBytes -= next.bytes();
-        return next.entry();
+    private synchronized void fail(Completeness completeness, String reason) {
+        end(completeness, reason);
+        broken = true;
+        cause = reason;
+        outcome = completeness;
     }
 
-    private void writeAll() {
-        String cause = "";
+    private void closeFile() {
         try (writer) {
             try {
-                for (Entry entry = take(); entry != null; entry = take()) {
-                    writer.append(entry);
-                    if (isEmpty()) {
-                        writer.flush();
-                    }
+                if (outcome == Completeness.OVERLOADED) {
+                    writer.append(note(cause));
                 }
                 writer.finish(outcome());
-            } catch (IOException | InterruptedException failure) {
-                cause = " (" + failure.getMessage() + ")";
-                fail();
+            } catch (IOException failure) {
+                fail(Completeness.WRITE_FAILED, String.valueOf(failure.getMessage()));
                 writer.finish(Completeness.WRITE_FAILED);
             }
         } catch (IOException unmarked) {
             // The header still says that the file is unfinished.
-            fail();
+            fail(Completeness.WRITE_FAILED, String.valueOf(unmarked.getMessage()));
         }
-        if (outcome() != Completeness.COMPLETE) {
+        if (outcome != Completeness.COMPLETE) {
             warnings.accept("The recording has ended and is incomplete: "
-                    + outcome().problem() + cause + ". The proxy keeps forwarding until it is stopped.");
+                    + outcome().problem() + (cause.isEmpty() ? "" : " (" + cause + ")")
+                    + ". The proxy keeps forwarding until it is stopped.");
         }
-    }
-
-    private synchronized void fail() {
-        outcome = Completeness.WRITE_FAILED;
-        queue.clear();
     }
 }

@@ -1,21 +1,24 @@
 package io.kvorum.benchmarks.recorder;
 
+import com.google.common.base.Preconditions;
 import com.google.common.net.HostAndPort;
 import io.grpc.netty.GrpcSslContexts;
-import io.grpc.netty.NettyServerBuilder;
+import io.kvorum.benchmarks.endpoint.Address;
 import io.kvorum.benchmarks.endpoint.Endpoint;
 import io.kvorum.benchmarks.endpoint.EndpointOptions;
 import io.kvorum.benchmarks.recording.Completeness;
 import io.kvorum.benchmarks.recording.Entry;
 import io.kvorum.benchmarks.recording.RecordingWriter;
+import io.kvorum.client.http2.PemFiles;
 import io.kvorum.spi.volume.VolumeFile;
 import io.netty.handler.ssl.ClientAuth;
+import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
-import java.io.File;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLException;
@@ -34,8 +37,7 @@ import picocli.CommandLine.Parameters;
             "Exit status: 0 if the recording is complete, 2 if it is incomplete, 3 after an error."
         })
 public final class RecordCommand implements Callable<Integer> {
-    private static final int CONNECTIONS = 4;
-    private static final long QUEUE_BYTES = 128 << 20;
+    private static final Duration MEMBER_TIMEOUT = Duration.ofSeconds(5);
 
     @Parameters(paramLabel = "FILE", description = "The recording to create. Keep it as secret as a backup.")
     private Path file = Path.of("");
@@ -50,16 +52,16 @@ public final class RecordCommand implements Callable<Integer> {
     private String listen = "127.0.0.1:23790";
 
     @Option(names = "--listen-cert", paramLabel = "FILE", description = "The proxy's certificate; enables TLS.")
-    private @Nullable File certificate;
+    private @Nullable Path certificate;
 
-    @Option(names = "--listen-key", paramLabel = "FILE", description = "Its key, in PKCS #8 format.")
-    private @Nullable File key;
+    @Option(names = "--listen-key", paramLabel = "FILE", description = "Its key.")
+    private @Nullable Path key;
 
     @Option(
             names = "--listen-cacert",
             paramLabel = "FILE",
             description = "Requires client certificates from this CA bundle.")
-    private @Nullable File clientCaBundle;
+    private @Nullable Path clientCaBundle;
 
     @Option(
             names = "--seconds",
@@ -68,21 +70,26 @@ public final class RecordCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        if (source.urls().size() > 1) {
-            throw new IllegalArgumentException("the proxy forwards to one member; give one URL in --endpoints");
-        }
-        if (seconds <= 0) {
-            throw new IllegalArgumentException("--seconds must be positive");
-        }
-        NettyServerBuilder listener = listener();
-        try (Endpoint server = source.connect(CONNECTIONS);
-                Recorder recorder = start(server, listener)) {
+        Preconditions.checkArgument(
+                source.urls().size() <= 1, "the proxy forwards to one member; give one URL in --endpoints");
+        Preconditions.checkArgument(seconds > 0, "--seconds must be positive");
+        HostAndPort host = HostAndPort.fromString(listen);
+        InetSocketAddress address = new InetSocketAddress(host.getHost(), host.getPortOrDefault(0));
+        Preconditions.checkArgument(
+                host.hasPort() && !address.isUnresolved(),
+                "--listen must be HOST:PORT, with an address of this machine");
+        Address member = source.address(0);
+        String userWithoutToken =
+                source.hasCertificate() && member.tls() != null ? Entry.ADMINISTRATOR : Entry.ANONYMOUS;
+        Recorder.Route route = new Recorder.Route(address, listenTls(), member, userWithoutToken);
+        try (Endpoint server = source.connect(1);
+                Recorder recorder = start(server, route)) {
             // The JVM's own exit status after a signal would not tell whether the recording is complete.
             Runtime.getRuntime()
                     .addShutdownHook(new Thread(() -> Runtime.getRuntime().halt(stop(recorder))));
             System.out.println(
                     "Recording to " + file + ". Point the clients at "
-                            + HostAndPort.fromString(listen).getHost() + ":" + recorder.port()
+                            + HostAndPort.fromParts(host.getHost(), recorder.port())
                             + ", and back before you press Ctrl-C.\nThe file holds all keys and values: keep it as secret as a backup.");
             TimeUnit.SECONDS.sleep(seconds);
             if (recorder.finish() == Completeness.COMPLETE) {
@@ -93,12 +100,11 @@ public final class RecordCommand implements Callable<Integer> {
         }
     }
 
-    private Recorder start(Endpoint server, NettyServerBuilder listener) throws IOException {
+    private Recorder start(Endpoint server, Recorder.Route route) throws IOException {
         VolumeFile created = RecordingWriter.createFile(file);
         try {
-            String userWithoutToken = source.hasCertificate() ? Entry.ADMINISTRATOR : Entry.ANONYMOUS;
-            long queueBytes = Math.min(QUEUE_BYTES, Runtime.getRuntime().maxMemory() / 4);
-            return new Recorder(server, listener, created, userWithoutToken, queueBytes, System.err::println);
+            long heapBytes = Runtime.getRuntime().maxMemory() / 4;
+            return new Recorder(server, route, created, heapBytes, MEMBER_TIMEOUT, System.err::println);
         } catch (IOException | RuntimeException failure) {
             created.close();
             Files.delete(file);
@@ -120,36 +126,26 @@ public final class RecordCommand implements Callable<Integer> {
         }
     }
 
-    private NettyServerBuilder listener() {
-        HostAndPort hostAndPort = HostAndPort.fromString(listen);
-        InetSocketAddress address = new InetSocketAddress(hostAndPort.getHost(), hostAndPort.getPortOrDefault(0));
-        if (!hostAndPort.hasPort() || address.isUnresolved()) {
-            throw new IllegalArgumentException("--listen must be HOST:PORT, with an address of this machine");
-        }
-        if ((certificate == null) != (key == null) || (certificate == null && clientCaBundle != null)) {
-            throw new IllegalArgumentException(
-                    "use --listen-cert and --listen-key together; --listen-cacert needs both");
-        }
-        if (source.hasCertificate() && clientCaBundle == null) {
-            throw new IllegalArgumentException(
-                    "with --cert, every client of the proxy gets that certificate's access to the server;"
-                            + " require client certificates with --listen-cert, --listen-key and --listen-cacert");
-        }
-        NettyServerBuilder listener = NettyServerBuilder.forAddress(address);
-        if (certificate == null) {
-            return listener;
+    private @Nullable SslContext listenTls() {
+        Preconditions.checkArgument(
+                (certificate == null) == (key == null) && (certificate != null || clientCaBundle == null),
+                "use --listen-cert and --listen-key together; --listen-cacert needs both");
+        Preconditions.checkArgument(
+                !source.hasCertificate() || clientCaBundle != null,
+                "with --cert, every client of the proxy gets that certificate's access to the server;"
+                        + " require client certificates with --listen-cert, --listen-key and --listen-cacert");
+        if (certificate == null || key == null) {
+            return null;
         }
         try {
-            SslContextBuilder tls = GrpcSslContexts.forServer(certificate, key);
+            SslContextBuilder tls = SslContextBuilder.forServer(PemFiles.keyManager(certificate, key));
             if (clientCaBundle != null) {
-                tls.trustManager(clientCaBundle).clientAuth(ClientAuth.REQUIRE);
+                tls.trustManager(PemFiles.trustManager(clientCaBundle)).clientAuth(ClientAuth.REQUIRE);
             }
-            return listener.sslContext(tls.build());
+            return GrpcSslContexts.configure(tls).build();
         } catch (SSLException | IllegalArgumentException unusable) {
             throw new IllegalArgumentException(
-                    unusable.getMessage() + "; check --listen-cert, --listen-key and --listen-cacert,"
-                            + " and convert a key that is not in PKCS #8 format with 'openssl pkey'",
-                    unusable);
+                    unusable.getMessage() + "; check --listen-cert, --listen-key and --listen-cacert", unusable);
         }
     }
 }

@@ -1,7 +1,7 @@
 package io.kvorum.benchmarks.recorder;
 
+import com.google.common.collect.Multiset;
 import com.google.protobuf.ByteString;
-import com.google.protobuf.Message;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.kvorum.api.authpb.Role;
@@ -10,8 +10,6 @@ import io.kvorum.api.etcdserverpb.AuthRoleGetRequest;
 import io.kvorum.api.etcdserverpb.AuthRoleGetResponse;
 import io.kvorum.api.etcdserverpb.AuthUserGetRequest;
 import io.kvorum.api.etcdserverpb.AuthUserGetResponse;
-import io.kvorum.api.etcdserverpb.LeaseLeasesRequest;
-import io.kvorum.api.etcdserverpb.LeaseLeasesResponse;
 import io.kvorum.api.etcdserverpb.LeaseStatus;
 import io.kvorum.api.etcdserverpb.LeaseTimeToLiveRequest;
 import io.kvorum.api.etcdserverpb.LeaseTimeToLiveResponse;
@@ -24,6 +22,8 @@ import io.kvorum.benchmarks.recording.Entry;
 import io.kvorum.benchmarks.recording.Methods;
 import io.kvorum.benchmarks.recording.RecordingWriter;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 
 /** Copies a server's keys, leases, roles and users into a recording. */
 final class StateReader {
@@ -31,52 +31,67 @@ final class StateReader {
     private static final long MAX_PAGE_KEYS = 10_000;
 
     private final Endpoint source;
-    private final RecordingWriter writer;
 
-    StateReader(Endpoint source, RecordingWriter writer) {
+    /** The roles, the users and whether authentication is enabled, as entries; and the revision of all these. */
+    private record Users(List<Entry> entries, long revision) {}
+
+    private final Users atStart;
+
+    StateReader(Endpoint source) {
         this.source = source;
-        this.writer = writer;
+        atStart = readUsers();
     }
 
-    void copy(long revision) throws IOException {
-        copyKeys(revision);
-        var leases = (LeaseLeasesResponse) source.admin(Methods.LEASE_LEASES, LeaseLeasesRequest.getDefaultInstance());
-        for (LeaseStatus lease : leases.getLeasesList()) {
-            Message request =
-                    LeaseTimeToLiveRequest.newBuilder().setID(lease.getID()).build();
-            long ttl = ((LeaseTimeToLiveResponse) source.admin(Methods.LEASE_TIME_TO_LIVE, request)).getGrantedTTL();
+    void copy(long revision, RecordingWriter writer) throws IOException {
+        copyKeys(revision, writer);
+        for (LeaseStatus lease : source.leases()) {
+            var request = LeaseTimeToLiveRequest.newBuilder().setID(lease.getID());
+            long ttl = ((LeaseTimeToLiveResponse) source.admin(request)).getGrantedTTL();
             if (ttl > 0) {
                 writer.append(new Entry.Lease(lease.getID(), ttl));
             }
         }
-        for (String name : source.roles()) {
-            var role = (AuthRoleGetResponse) source.admin(
-                    Methods.AUTH + "RoleGet",
-                    AuthRoleGetRequest.newBuilder().setRole(name).build());
-            writer.append(new Entry.Role(Role.newBuilder()
-                    .setName(ByteString.copyFromUtf8(name))
-                    .addAllKeyPermission(role.getPermList())
-                    .build()));
+        for (Entry entry : atStart.entries()) {
+            writer.append(entry);
         }
-        for (String name : source.users()) {
-            var user = (AuthUserGetResponse) source.admin(
-                    Methods.AUTH + "UserGet",
-                    AuthUserGetRequest.newBuilder().setName(name).build());
-            writer.append(new Entry.User(User.newBuilder()
-                    .setName(ByteString.copyFromUtf8(name))
-                    .addAllRoles(user.getRolesList())
-                    .build()));
-        }
-        writer.append(new Entry.StateEnd(source.authEnabled()));
         writer.flush();
     }
 
-    private void copyKeys(long revision) throws IOException {
-        RangeRequest.Builder request = RangeRequest.newBuilder()
-                .setKey(Endpoint.ALL_KEYS)
-                .setRangeEnd(Endpoint.ALL_KEYS)
-                .setRevision(revision)
-                .setLimit(16);
+    /** Whether users or roles have changed more than successful calls of these methods explain. No watch reports such changes. */
+    boolean usersChangedBeyond(Multiset<String> recorded) {
+        try {
+            Users now = readUsers();
+            // Enabling authentication does not count as a revision.
+            int explained = recorded.size() - recorded.count(Methods.AUTH + "AuthEnable");
+            return recorded.isEmpty() ? !now.equals(atStart) : now.revision() - atStart.revision() > explained;
+        } catch (StatusRuntimeException refused) {
+            // A recorded call may have locked the recorder out.
+            return recorded.isEmpty();
+        }
+    }
+
+    private Users readUsers() {
+        var status = source.authStatus();
+        List<Entry> entries = new ArrayList<>();
+        for (String name : source.roles()) {
+            var found = (AuthRoleGetResponse)
+                    source.admin(AuthRoleGetRequest.newBuilder().setRole(name));
+            Role.Builder role = Role.newBuilder().setName(ByteString.copyFromUtf8(name));
+            entries.add(
+                    new Entry.Role(role.addAllKeyPermission(found.getPermList()).build()));
+        }
+        for (String name : source.users()) {
+            var found = (AuthUserGetResponse)
+                    source.admin(AuthUserGetRequest.newBuilder().setName(name));
+            User.Builder user = User.newBuilder().setName(ByteString.copyFromUtf8(name));
+            entries.add(new Entry.User(user.addAllRoles(found.getRolesList()).build()));
+        }
+        entries.add(new Entry.StateEnd(status.getEnabled()));
+        return new Users(entries, status.getAuthRevision());
+    }
+
+    private void copyKeys(long revision, RecordingWriter writer) throws IOException {
+        RangeRequest.Builder request = Endpoint.allKeys().setRevision(revision).setLimit(16);
         RangeResponse page = read(request);
         long total = page.getCount();
         Progress progress = new Progress("Saving the starting state", total);
@@ -97,7 +112,7 @@ final class StateReader {
 
     private RangeResponse read(RangeRequest.Builder request) {
         try {
-            return (RangeResponse) source.admin(Methods.RANGE, request.build());
+            return source.range(request);
         } catch (StatusRuntimeException failure) {
             if (failure.getStatus().getCode() == Status.Code.OUT_OF_RANGE) {
                 throw new IllegalStateException(

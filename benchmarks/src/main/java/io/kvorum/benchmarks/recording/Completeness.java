@@ -5,8 +5,8 @@ public enum Completeness {
     UNFINISHED(0, "the recorder is still running, was killed, or could not write"),
     COMPLETE(1, ""),
     WRITE_FAILED(2, "the recorder could not write to its disk"),
-    OVERLOADED(3, "the recorder's disk could not keep up with the traffic"),
-    CHANGES_LOST(4, "the recorder's own watch missed changes"),
+    OVERLOADED(3, "the recorder could not keep up with the traffic"),
+    CHANGES_LOST(4, "the recorder missed calls or changes"),
     REVISION_WENT_BACK(5, "the server's revision went backwards, as after a restore");
 
     /** The number in the file. */

@@ -18,6 +18,9 @@ public sealed interface Entry {
     /** The user of a call whose identity the recorder could not tell. Such a call is replayed with all permissions. */
     String ADMINISTRATOR = "\0";
 
+    /** No call has this number. Its {@link Close} entries say what the recorder has missed; releases that do not know them skip them. */
+    long NOTE = 0;
+
     /** The first entry, with the revision of the starting state. */
     record Start(long revision, boolean timed, String source) implements Entry {}
 

@@ -13,6 +13,7 @@ import io.kvorum.api.rpc.EtcdRpcs;
 import io.kvorum.api.rpc.Rpc;
 import io.kvorum.benchmarks.load.RawCalls;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
@@ -41,6 +42,9 @@ public final class Methods {
 
     private static final Map<String, Rpc<?, ?, ?>> RPCS =
             EtcdRpcs.ALL.stream().collect(Collectors.toUnmodifiableMap(Rpc::fullName, rpc -> rpc));
+    private static final Map<Class<?>, String> BY_REQUEST = EtcdRpcs.ALL.stream()
+            .filter(rpc -> !rpc.method().isServerStreaming())
+            .collect(Collectors.toUnmodifiableMap(rpc -> rpc.request().getClass(), Rpc::fullName));
     private static final Map<String, Message> RESPONSES = new ConcurrentHashMap<>();
 
     private Methods() {}
@@ -48,6 +52,16 @@ public final class Methods {
     /** Empty for a method that etcd does not have. */
     public static Optional<Descriptors.MethodDescriptor> find(String method) {
         return Optional.ofNullable(RPCS.get(method)).map(Rpc::method);
+    }
+
+    /** Returns the unary method that takes a request. */
+    public static String of(Message request) {
+        return Objects.requireNonNull(BY_REQUEST.get(request.getClass()));
+    }
+
+    /** Returns a method's name without its service. */
+    public static String shortName(String method) {
+        return method.substring(method.indexOf('/') + 1);
     }
 
     /** Describes any method, with bytes as its messages. */

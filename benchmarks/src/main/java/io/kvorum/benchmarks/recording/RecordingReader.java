@@ -12,10 +12,15 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.LinkedHashSet;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Reads a recording one entry at a time, and verifies the checksums. Not thread-safe. */
 public final class RecordingReader implements Closeable {
+    private static final int MAX_NOTES = 10;
+
+    private final Set<String> notes = new LinkedHashSet<>();
     private final Path path;
     private final FileChannel file;
     private final long size;
@@ -37,11 +42,8 @@ public final class RecordingReader implements Closeable {
         start = first;
     }
 
-    /** Opens a file. Throws {@link RecordingException} if it is missing, not a recording, too new, cut off or damaged. */
+    /** Opens a file. Throws {@link RecordingException} if it is not a recording, too new, cut off or damaged. */
     public static RecordingReader open(Path path) throws IOException {
-        if (!Files.isRegularFile(path) || !Files.isReadable(path)) {
-            throw new RecordingException("cannot read the file " + path + "; check its name and permissions");
-        }
         if (!isRecording(path)) {
             throw new RecordingException(path + " is not a recording; create one with 'workload record'");
         }
@@ -58,6 +60,8 @@ public final class RecordingReader implements Closeable {
     public static boolean isRecording(Path path) throws IOException {
         if (!Files.isRegularFile(path) || Files.size(path) < Long.BYTES) {
             return false;
+        } else if (!Files.isReadable(path)) {
+            throw new RecordingException("cannot read the file " + path + "; check its permissions");
         }
         try (DataInputStream in = new DataInputStream(Files.newInputStream(path))) {
             return in.readLong() == Format.MAGIC;
@@ -99,6 +103,11 @@ public final class RecordingReader implements Closeable {
 
     public Completeness completeness() {
         return completeness;
+    }
+
+    /** Says why the recording is incomplete, with the recorder's notes that have been read so far. Empty if it is complete. */
+    public String problem() {
+        return completeness.problem() + (notes.isEmpty() ? "" : " (" + String.join("; ", notes) + ")");
     }
 
     /** The file's length in bytes. */
@@ -150,6 +159,9 @@ public final class RecordingReader implements Closeable {
         try {
             Entry entry = Format.decode(bytes);
             position += Format.FRAME_BYTES + (long) length;
+            if (entry instanceof Entry.Close note && note.call() == Entry.NOTE && notes.size() < MAX_NOTES) {
+                notes.add(note.description());
+            }
             return entry;
         } catch (InvalidProtocolBufferException malformed) {
             throw damaged();

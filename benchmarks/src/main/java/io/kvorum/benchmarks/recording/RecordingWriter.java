@@ -46,9 +46,12 @@ public final class RecordingWriter implements Closeable {
         ByteBuffer frame = ByteBuffer.allocate(Format.FRAME_BYTES).putInt(bytes.length);
         frame.putInt(Format.checksum(frame.array(), Integer.BYTES)).putInt(Format.checksum(bytes, bytes.length));
         buffer.write(frame.array());
-        buffer.write(bytes);
-        if (buffer.size() >= BUFFER_BYTES) {
-            flush();
+        // In pieces, because the buffer would keep the size of the largest entry.
+        for (int offset = 0; offset < bytes.length; offset += BUFFER_BYTES) {
+            buffer.write(bytes, offset, Math.min(BUFFER_BYTES, bytes.length - offset));
+            if (buffer.size() >= BUFFER_BYTES) {
+                flush();
+            }
         }
     }
 

@@ -4,15 +4,18 @@ import com.google.common.collect.Lists;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.grpc.Status;
-import io.kvorum.api.etcdserverpb.LeaseGrantRequest;
-import io.kvorum.api.etcdserverpb.LeaseRevokeRequest;
 import io.kvorum.api.etcdserverpb.RangeRequest;
 import io.kvorum.api.etcdserverpb.RangeResponse;
 import io.kvorum.api.mvccpb.Event;
+import io.kvorum.api.mvccpb.KeyValue;
 import io.kvorum.benchmarks.endpoint.Endpoint;
+import io.kvorum.benchmarks.endpoint.Exchange;
+import io.kvorum.benchmarks.endpoint.Leases;
+import io.kvorum.benchmarks.endpoint.Translation;
 import io.kvorum.benchmarks.recording.Entry;
 import io.kvorum.benchmarks.recording.Methods;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Queue;
@@ -31,7 +34,7 @@ final class ChangeWriter {
     /** The key of a lock appears within a few round trips, unless its call has failed. */
     private static final int LOCK_READS_MAX = 1_000;
 
-    private record Write(long revision, List<ByteString> keys, List<Copy> copies, List<Exchange> exchanges) {}
+    private record Write(long revision, List<ByteString> keys, List<Translation> copies, List<Exchange> exchanges) {}
 
     private final Endpoint target;
     private final LongTable revisions;
@@ -48,40 +51,32 @@ final class ChangeWriter {
     }
 
     /** Starts to write a change. {@link #flush} waits for it. */
-    void write(Entry.Change change, List<Copy> copies) {
-        long expired = leases.removeExpired(change);
-        if (expired != 0) {
+    void write(Entry.Change change, List<Translation> copies) {
+        long ended = leases.endedBy(change);
+        // A change without a time is never an expiry.
+        if (change.micros() > 0 && leases.isDue(ended, change.micros()) && leases.remove(ended)) {
             flush();
-            call(
-                    copies,
-                    Methods.LEASE_REVOKE,
-                    LeaseRevokeRequest.newBuilder().setID(expired).build(),
-                    change.revision());
+            complete(Methods.LEASE_REVOKE, change.revision(), copies, send(copies, Leases.revocation(ended)));
             return;
         }
         for (List<Event> events : Lists.partition(change.events(), TRANSACTION_WRITES_MAX)) {
-            events.stream()
-                    .map(event -> event.getKv().getLease())
-                    .filter(leases::add)
-                    .forEach(lease -> call(
-                            copies,
+            for (Event event : events) {
+                if (leases.add(event.getKv().getLease())) {
+                    complete(
                             Methods.LEASE_GRANT,
-                            LeaseGrantRequest.newBuilder()
-                                    .setID(lease)
-                                    .setTTL(Copy.LEASE_SECONDS)
-                                    .build(),
-                            0));
+                            0,
+                            copies,
+                            send(copies, Leases.grant(event.getKv().getLease())));
+                }
+            }
             List<ByteString> keys =
                     events.stream().map(event -> event.getKv().getKey()).toList();
             while (inFlight.size() >= IN_FLIGHT_PER_COPY || keys.stream().anyMatch(busyKeys::contains)) {
                 completeOldest();
             }
             busyKeys.addAll(keys);
-            inFlight.add(new Write(
-                    change.revision(),
-                    keys,
-                    copies,
-                    send(copies, Methods.TXN, new Entry.Change(0, 0, events).asTxn())));
+            Message txn = new Entry.Change(0, 0, events).asTxn();
+            inFlight.add(new Write(change.revision(), keys, copies, send(copies, txn)));
         }
     }
 
@@ -90,21 +85,18 @@ final class ChangeWriter {
      *
      * @param pending whether that call is still in progress
      */
-    void awaitLockKey(Entry.Change creation, List<Copy> copies, boolean pending) {
-        for (Copy copy : copies) {
-            RangeRequest read = RangeRequest.newBuilder()
-                    .setKey(copy.key(creation.events().get(0).getKv().getKey()))
-                    .build();
-            RangeResponse found = (RangeResponse) target.admin(Methods.RANGE, read);
+    void awaitLockKey(KeyValue recorded, long revision, List<Translation> copies, boolean pending) {
+        for (Translation translation : copies) {
+            Message read = translation.request(
+                    RangeRequest.newBuilder().setKey(recorded.getKey()).build());
+            RangeResponse found = (RangeResponse) target.admin(read);
             for (int i = 0; pending && found.getCount() == 0 && i < LOCK_READS_MAX; i++) {
-                found = (RangeResponse) target.admin(Methods.RANGE, read);
+                found = (RangeResponse) target.admin(read);
             }
-            revisions.set(
-                    creation.revision(),
-                    copy.number,
-                    found.getCount() == 0
-                            ? Methods.revision(found)
-                            : found.getKvs(0).getCreateRevision());
+            long created = found.getCount() == 0
+                    ? Methods.revision(found)
+                    : found.getKvs(0).getCreateRevision();
+            revisions.set(revision, translation.copy.number(), created);
         }
     }
 
@@ -120,19 +112,19 @@ final class ChangeWriter {
         complete(Methods.TXN, write.revision(), write.copies(), write.exchanges());
     }
 
-    private void call(List<Copy> copies, String method, Message request, long revision) {
-        complete(method, revision, copies, send(copies, method, request));
-    }
-
-    private List<Exchange> send(List<Copy> copies, String method, Message request) {
-        Entry.Open open = new Entry.Open(0, 0, 0, Entry.ADMINISTRATOR, method);
-        return copies.stream()
-                .map(copy -> new Exchange(target, copy.number, open, tally).send(copy.translate(request)))
-                .toList();
+    private List<Exchange> send(List<Translation> copies, Message request) {
+        String method = Methods.of(request);
+        List<Exchange> exchanges = new ArrayList<>();
+        for (Translation translation : copies) {
+            Entry.Open open = new Entry.Open(0, 0, translation.copy.number(), Entry.ADMINISTRATOR, method);
+            Exchange exchange = new Exchange(target, open, response -> true, started -> tally.ended(method, started));
+            exchanges.add(exchange.send(translation.request(request)));
+        }
+        return exchanges;
     }
 
     /** @param revision 0 if the call creates none */
-    private void complete(String method, long revision, List<Copy> copies, List<Exchange> exchanges) {
+    private void complete(String method, long revision, List<Translation> copies, List<Exchange> exchanges) {
         for (int i = 0; i < copies.size(); i++) {
             Status status = exchanges.get(i).await();
             if (status.getCode() == Status.Code.INVALID_ARGUMENT) {
@@ -142,10 +134,8 @@ final class ChangeWriter {
                 tally.compare(method, Status.Code.OK, status);
             }
             if (revision > 0) {
-                revisions.set(
-                        revision,
-                        copies.get(i).number,
-                        Methods.revision(exchanges.get(i).response()));
+                long written = Methods.revision(exchanges.get(i).response());
+                revisions.set(revision, copies.get(i).copy.number(), written);
             }
         }
     }

@@ -8,6 +8,7 @@ import io.kvorum.api.v3electionpb.CampaignRequest;
 import io.kvorum.api.v3lockpb.LockRequest;
 import io.kvorum.benchmarks.endpoint.Progress;
 import io.kvorum.benchmarks.endpoint.StartingState;
+import io.kvorum.benchmarks.recording.CallKind;
 import io.kvorum.benchmarks.recording.Entry;
 import io.kvorum.benchmarks.recording.Methods;
 import io.kvorum.benchmarks.recording.RecordingReader;
@@ -48,8 +49,8 @@ public final class RecordingIndex implements Closeable {
     private final Map<Long, Long> grantedLeases = new HashMap<>();
     private final Map<ByteString, Long> lockLeases = new HashMap<>();
     private final Map<Integer, Integer> connections = new HashMap<>();
-    private long lastRevision;
-    private long lastMicros;
+    long lastRevision;
+    long lastMicros;
 
     /** @param reader newly opened; the caller closes it */
     public RecordingIndex(RecordingReader reader) throws IOException {
@@ -74,7 +75,7 @@ public final class RecordingIndex implements Closeable {
             connections.putIfAbsent(call.connection(), connections.size());
         } else if (entry instanceof Entry.Request request) {
             OpenCall call = open.get(request.call());
-            if (call != null && call.kind() == CallKind.BLOCKING) {
+            if (call != null && call.kind() == CallKind.LOCK) {
                 Map.Entry<ByteString, Long> lock = lockKey(Methods.request(call.method(), request.message()));
                 lockLeases.put(lock.getKey(), lock.getValue());
             }
@@ -107,7 +108,7 @@ public final class RecordingIndex implements Closeable {
     }
 
     private static boolean isReproducible(OpenCall call, Code code) {
-        if (call.kind() == CallKind.STREAM || call.kind() == CallKind.BLOCKING) {
+        if (call.kind() == CallKind.STREAM || call.kind() == CallKind.LOCK) {
             return code != Code.UNAUTHENTICATED;
         }
         // The recording has no passwords, so it has no wrong ones either.
@@ -144,14 +145,6 @@ public final class RecordingIndex implements Closeable {
             return close.micros();
         }
         return entry instanceof Entry.Change change ? change.micros() : 0;
-    }
-
-    long lastMicros() {
-        return lastMicros;
-    }
-
-    long lastRevision() {
-        return lastRevision;
     }
 
     /** Returns the call whose response reports a revision as its own, or -1. */

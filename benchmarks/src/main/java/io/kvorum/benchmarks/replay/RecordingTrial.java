@@ -5,7 +5,6 @@ import io.kvorum.benchmarks.endpoint.Endpoint;
 import io.kvorum.benchmarks.load.Measurement;
 import io.kvorum.benchmarks.profile.Profile;
 import io.kvorum.benchmarks.profile.ServerCounters;
-import io.kvorum.benchmarks.recording.Methods;
 import io.kvorum.benchmarks.result.Figure;
 import io.kvorum.benchmarks.result.Trial;
 import io.kvorum.benchmarks.server.DiskShares;
@@ -70,9 +69,9 @@ public record RecordingTrial(RecordingIndex recording, Pace pace) implements Tri
             if (tally.failed > 0) {
                 throw new IllegalStateException(tally.failed + " calls failed, the first with " + tally.firstFailure);
             }
-            if (target.authEnabled()) {
+            if (target.authStatus().getEnabled()) {
                 // The probe that times a restart does not log in.
-                target.admin(Methods.AUTH + "AuthDisable", AuthDisableRequest.getDefaultInstance());
+                target.admin(AuthDisableRequest.getDefaultInstance());
             }
             after.put(Figure.RESIDENT, total.residentMebibytes());
             if (ProcessUsage.HAS_PROC && tally.changedBytes > 0) {

@@ -5,11 +5,17 @@ import com.google.protobuf.Message;
 import io.grpc.Status;
 import io.kvorum.api.etcdserverpb.TxnRequest;
 import io.kvorum.api.etcdserverpb.TxnResponse;
+import io.kvorum.api.etcdserverpb.WatchResponse;
+import io.kvorum.benchmarks.endpoint.Endpoint;
+import io.kvorum.benchmarks.endpoint.Exchange;
+import io.kvorum.benchmarks.recording.CallKind;
 import io.kvorum.benchmarks.recording.Entry;
 import io.kvorum.benchmarks.recording.Methods;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
 
 /** A recorded call in progress, with one exchange for each copy. Compares their results with the recorded one. */
 final class ReplayedCall {
@@ -19,6 +25,22 @@ final class ReplayedCall {
     /** Once results differ, more such waits are likely, and would distort the rate. */
     private static final Duration SHORT_GRACE = Duration.ofMillis(100);
 
+    /** Counts the acknowledgements and events of a stream. One thread adds, and any may read. */
+    private static final class Delivered {
+        final AtomicLong acknowledgements = new AtomicLong();
+        final AtomicLong events = new AtomicLong();
+
+        void add(String method, ByteString message) {
+            if (method.equals(Methods.WATCH)) {
+                WatchResponse response = (WatchResponse) Methods.response(method, message);
+                acknowledgements.addAndGet(response.getCreated() ? 1 : 0);
+                events.addAndGet(response.getEventsCount());
+            } else if (method.equals(Methods.LEASE_KEEP_ALIVE)) {
+                acknowledgements.incrementAndGet();
+            }
+        }
+    }
+
     final Entry.Open open;
     final CallKind kind;
     final List<Exchange> exchanges = new ArrayList<>();
@@ -27,7 +49,8 @@ final class ReplayedCall {
     ByteString lockKey = ByteString.EMPTY;
 
     private final Tally tally;
-    private final Exchange.Delivered recorded = new Exchange.Delivered();
+    private final Delivered recorded = new Delivered();
+    private final List<Delivered> delivered = new ArrayList<>();
     private boolean guarded;
 
     ReplayedCall(Entry.Open open, Tally tally) {
@@ -36,9 +59,21 @@ final class ReplayedCall {
         this.tally = tally;
     }
 
+    /** Starts the call for the next copy. */
+    void start(Endpoint target, int connection) {
+        Delivered counts = new Delivered();
+        delivered.add(counts);
+        Predicate<ByteString> keep = response -> {
+            counts.add(open.method(), response);
+            return kind.writes();
+        };
+        Entry.Open copy = new Entry.Open(open.call(), open.micros(), connection, open.user(), open.method());
+        exchanges.add(new Exchange(target, copy, keep, started -> tally.ended(open.method(), started)));
+    }
+
     void requested(Message request) {
         guarded = request instanceof TxnRequest txn && txn.getCompareCount() > 0;
-        lockKey = kind == CallKind.BLOCKING ? RecordingIndex.lockKey(request).getKey() : lockKey;
+        lockKey = kind == CallKind.LOCK ? RecordingIndex.lockKey(request).getKey() : lockKey;
         tally.keepAlives += open.method().equals(Methods.LEASE_KEEP_ALIVE) ? exchanges.size() : 0;
     }
 
@@ -46,7 +81,15 @@ final class ReplayedCall {
     void responded(Entry.Response response) {
         if (kind == CallKind.STREAM) {
             recorded.add(open.method(), response.message());
-            exchanges.forEach(exchange -> exchange.awaitAcknowledgements(recorded.acknowledgements));
+            for (int i = 0; i < exchanges.size(); i++) {
+                AtomicLong count = delivered.get(i).acknowledgements;
+                Exchange stream = exchanges.get(i);
+                if (!stream.waitFor(() -> count.get() >= recorded.acknowledgements.get(), Exchange.TIMEOUT)
+                        && !stream.hasEnded()) {
+                    throw new IllegalStateException(
+                            "the target has stopped responding on a " + open.method() + " stream; check its log");
+                }
+            }
         } else if (!Methods.find(open.method()).orElseThrow().isServerStreaming()) {
             awaitEnd();
         }
@@ -61,8 +104,8 @@ final class ReplayedCall {
 
     private void awaitEnd() {
         for (Exchange exchange : exchanges) {
-            if (kind == CallKind.BLOCKING && !exchange.endsWithin(grace())) {
-                exchange.cancel();
+            if (kind == CallKind.LOCK && !exchange.waitFor(exchange::hasEnded, grace())) {
+                exchange.close();
             }
             exchange.await();
         }
@@ -70,8 +113,14 @@ final class ReplayedCall {
 
     /** Lets the watchers receive what they had received at this point of the recording. */
     void awaitEvents() {
-        for (Exchange exchange : exchanges) {
-            tally.missedEvents |= !exchange.awaitEvents(recorded.events, grace());
+        for (int i = 0; i < exchanges.size(); i++) {
+            AtomicLong count = delivered.get(i).events;
+            // The wait goes on for as long as events arrive.
+            for (long before = -1; count.get() > before; ) {
+                before = count.get();
+                exchanges.get(i).waitFor(() -> count.get() >= recorded.events.get(), grace());
+            }
+            tally.missedEvents |= count.get() < recorded.events.get();
         }
     }
 
@@ -81,11 +130,11 @@ final class ReplayedCall {
 
     /** @param code the recorded status; {@code CANCELLED} if the recording ends first */
     void close(Status.Code code) {
-        boolean abandoned = kind == CallKind.STREAM
-                || (kind == CallKind.BLOCKING && RecordingIndex.NOT_REPRODUCIBLE.contains(code));
+        boolean abandoned =
+                kind == CallKind.STREAM || (kind == CallKind.LOCK && RecordingIndex.NOT_REPRODUCIBLE.contains(code));
         if (abandoned) {
             awaitEvents();
-            exchanges.forEach(Exchange::cancel);
+            exchanges.forEach(Exchange::close);
         }
         awaitEnd();
         for (Exchange exchange : exchanges) {
@@ -98,8 +147,8 @@ final class ReplayedCall {
                 tally.compare(open.method(), code, status);
             }
             tally.streams += kind == CallKind.STREAM ? 1 : 0;
-            tally.events += exchange.events();
-            tally.recordedEvents += recorded.events;
+            tally.recordedEvents += recorded.events.get();
         }
+        delivered.forEach(counts -> tally.events += counts.events.get());
     }
 }

@@ -3,12 +3,16 @@ package io.kvorum.benchmarks.replay;
 import com.google.protobuf.Message;
 import io.grpc.Status;
 import io.kvorum.api.etcdserverpb.CompactionRequest;
-import io.kvorum.api.etcdserverpb.LeaseGrantRequest;
 import io.kvorum.api.etcdserverpb.WatchRequest;
 import io.kvorum.api.mvccpb.Event;
 import io.kvorum.api.mvccpb.KeyValue;
+import io.kvorum.benchmarks.endpoint.Copy;
 import io.kvorum.benchmarks.endpoint.Endpoint;
+import io.kvorum.benchmarks.endpoint.Exchange;
+import io.kvorum.benchmarks.endpoint.Leases;
 import io.kvorum.benchmarks.endpoint.Progress;
+import io.kvorum.benchmarks.endpoint.Translation;
+import io.kvorum.benchmarks.recording.CallKind;
 import io.kvorum.benchmarks.recording.Entry;
 import io.kvorum.benchmarks.recording.Methods;
 import java.io.Closeable;
@@ -19,7 +23,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
-import java.util.stream.IntStream;
 
 /**
  * Replays a recording once. One thread reads the entries in order: it sends a call where the recording has the request, and waits for
@@ -31,8 +34,8 @@ final class Replayer implements Closeable {
     private final Endpoint target;
     private final Pace pace;
     private final LongTable revisions;
-    private final List<Copy> copies;
-    private final Leases leases = new Leases();
+    private final List<Translation> copies = new ArrayList<>();
+    private final Leases leases;
     private final Map<Long, ReplayedCall> calls = new LinkedHashMap<>();
     private final Tally tally;
     private final ChangeWriter changes;
@@ -52,13 +55,13 @@ final class Replayer implements Closeable {
             target.requireNoUsers();
         }
         revisions = new LongTable(recording.reader.start().revision() + 1, pace.copies());
-        copies = IntStream.range(0, pace.copies())
-                .mapToObj(i -> new Copy(i, pace.copies(), recording, revisions, this::awaitRevision))
-                .toList();
-        for (Copy copy : copies) {
-            copy.load(target, leases::observe);
+        for (int i = 0; i < pace.copies(); i++) {
+            Copy copy = new Copy(i, pace.copies(), recording::leaseInKey);
+            copies.add(recording.state.loadInBatches(target, copy, revision -> floor(revision, copy)));
         }
-        recording.state.loadUsers(target, role -> Copy.inAll(copies, (Entry.Role) role));
+        recording.state.loadUsers(
+                target, copies.stream().map(loaded -> loaded.copy).toList());
+        leases = recording.state.leases();
         tally = new Tally(serverPids);
         changes = new ChangeWriter(target, revisions, leases, tally);
         begun = System.nanoTime();
@@ -67,8 +70,8 @@ final class Replayer implements Closeable {
     Tally run() throws IOException, InterruptedException {
         recording.rewind();
         long micros = 0;
-        boolean paced = recording.lastMicros() > 0 && Double.isFinite(pace.speed());
-        Progress progress = new Progress("Replaying", paced ? recording.lastMicros() : recording.reader.size());
+        boolean paced = recording.lastMicros > 0 && Double.isFinite(pace.speed());
+        Progress progress = new Progress("Replaying", paced ? recording.lastMicros : recording.reader.size());
         for (Entry entry = recording.reader.next();
                 entry != null && awaitTime(entry);
                 entry = recording.reader.next()) {
@@ -127,18 +130,14 @@ final class Replayer implements Closeable {
     private void send(ReplayedCall call, Entry.Request entry) {
         Message request = target.withPassword(Methods.request(call.open.method(), entry.message()));
         if (recording.grantedLease(entry.call()) != 0) {
-            request = LeaseGrantRequest.newBuilder()
-                    .setID(recording.grantedLease(entry.call()))
-                    .setTTL(Copy.LEASE_SECONDS)
-                    .build();
+            request = Leases.grant(recording.grantedLease(entry.call()));
         } else if (request instanceof WatchRequest watch && watch.hasCancelRequest()) {
             call.awaitEvents();
         }
         List<Message> translated = translate(request, call.kind);
         for (int i = 0; i < translated.size(); i++) {
             if (i == call.exchanges.size()) {
-                int connection = recording.connection(call.open.connection()) * copies.size() + i;
-                call.exchanges.add(new Exchange(target, connection, call.open, tally));
+                call.start(target, recording.connection(call.open.connection()) * copies.size() + i);
             }
             call.exchanges.get(i).send(translated.get(i));
         }
@@ -155,7 +154,7 @@ final class Replayer implements Closeable {
         }
         return kind == CallKind.GLOBAL
                 ? List.of(request)
-                : copies.stream().map(copy -> copy.translate(request)).toList();
+                : copies.stream().map(copy -> copy.request(request)).toList();
     }
 
     private void receive(ReplayedCall call, Entry.Response response) {
@@ -177,26 +176,34 @@ final class Replayer implements Closeable {
         if (recording.cause(change.revision()) < 0 && revisions.get(change.revision(), 0) == 0) {
             reproduce(change);
         }
-        leases.observe(change);
         for (Event event : change.events()) {
             tally.changedBytes += (long) copies.size()
                     * (event.getKv().getKey().size() + event.getKv().getValue().size());
-            if (event.getType() == Event.EventType.DELETE) {
-                copies.forEach(copy -> copy.deleted(event.getKv().getKey()));
-            }
+            leases.applied(event);
+            copies.forEach(copy -> copy.applied(event));
         }
     }
 
     private void reproduce(Entry.Change change) {
         KeyValue first = change.events().get(0).getKv();
         if (first.getVersion() == 1 && recording.leaseInKey(first.getKey()) != 0) {
-            changes.awaitLockKey(
-                    change,
-                    copies,
-                    calls.values().stream().anyMatch(call -> first.getKey().equals(call.lockKey)));
+            boolean pending =
+                    calls.values().stream().anyMatch(call -> first.getKey().equals(call.lockKey));
+            changes.awaitLockKey(first, change.revision(), copies, pending);
         } else {
             changes.write(change, copies);
         }
+    }
+
+    /** Returns a copy's last revision at or before a recorded one, or 0 if it has none after the starting state. */
+    private long floor(long recorded, Copy copy) {
+        long revision = Math.min(recorded, recording.lastRevision + 1);
+        awaitRevision(revision);
+        long mapped = 0;
+        while (mapped == 0 && revision > recording.reader.start().revision()) {
+            mapped = revisions.get(revision--, copy.number());
+        }
+        return mapped;
     }
 
     /**
@@ -209,7 +216,7 @@ final class Replayer implements Closeable {
         }
         long cause = recording.cause(revision);
         ReplayedCall call = calls.get(cause);
-        List<Copy> unchanged = new ArrayList<>();
+        List<Translation> unchanged = new ArrayList<>();
         for (int i = 0; call != null && i < call.exchanges.size(); i++) {
             Exchange exchange = call.exchanges.get(i);
             revisions.set(revision, i, Methods.revision(exchange.response()));

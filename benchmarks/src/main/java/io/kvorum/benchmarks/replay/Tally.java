@@ -4,6 +4,8 @@ import io.grpc.Status;
 import io.grpc.Status.Code;
 import io.kvorum.benchmarks.load.Measurement;
 import io.kvorum.benchmarks.load.Recording;
+import io.kvorum.benchmarks.recording.CallKind;
+import io.kvorum.benchmarks.recording.Methods;
 import io.kvorum.benchmarks.result.Table;
 import java.util.ArrayList;
 import java.util.List;
@@ -54,15 +56,18 @@ final class Tally {
     }
 
     private Row row(String method) {
-        return methods.computeIfAbsent(CallKind.shortName(method), name -> new Row());
+        return methods.computeIfAbsent(Methods.shortName(method), name -> new Row());
     }
 
     void ended(String method, long started) {
         long now = System.nanoTime();
-        row(method).calls.success(started, now);
-        // The time that a client waits for a lock says nothing about the server.
-        if (CallKind.of(method) != CallKind.BLOCKING) {
-            all.success(started, now);
+        CallKind kind = CallKind.of(method);
+        if (kind != CallKind.STREAM) {
+            row(method).calls.success(started, now);
+            // The time that a client waits for a lock says nothing about the server.
+            if (kind != CallKind.LOCK) {
+                all.success(started, now);
+            }
         }
     }
 
@@ -81,7 +86,7 @@ final class Tally {
     void fail(String method, Status status) {
         row(method).failed++;
         if (failed++ == 0) {
-            firstFailure = CallKind.shortName(method) + ": " + status.getCode() + ": " + status.getDescription();
+            firstFailure = Methods.shortName(method) + ": " + status.getCode() + ": " + status.getDescription();
         }
     }
 
@@ -98,19 +103,9 @@ final class Tally {
         methods.forEach(
                 (method, row) -> rows.add(cells(method, row.calls.end(System.nanoTime()), row.different, row.failed)));
         rows.add(cells("all", total(), different, failed));
-        return new Table(
-                                "",
-                                List.of(
-                                        "method",
-                                        "calls",
-                                        "calls/s",
-                                        "p50 ms",
-                                        "p99 ms",
-                                        "slowest ms",
-                                        "other status",
-                                        "failed"),
-                                rows)
-                        .markdown()
+        var headings =
+                List.of("method", "calls", "calls/s", "p50 ms", "p99 ms", "slowest ms", "other status", "failed");
+        return new Table("", headings, rows).markdown()
                 + format(
                         "%nDuration: %.1f s; at most %.1f s behind the requested pace%n",
                         total().seconds(), lagNanos / 1e9)

@@ -2,6 +2,7 @@ package io.kvorum.benchmarks.workload;
 
 import io.grpc.StatusRuntimeException;
 import io.kvorum.benchmarks.checker.CheckCommand;
+import io.kvorum.benchmarks.endpoint.Endpoint;
 import io.kvorum.benchmarks.load.LibraryLogs;
 import io.kvorum.benchmarks.recorder.RecordCommand;
 import io.kvorum.benchmarks.replay.ReplayCommand;
@@ -55,12 +56,9 @@ public final class WorkloadCommand {
         if (!(failure instanceof StatusRuntimeException call)) {
             return Objects.requireNonNullElse(failure.getMessage(), failure.toString());
         }
-        String remedy = switch (call.getStatus().getCode()) {
-            case UNAVAILABLE, DEADLINE_EXCEEDED ->
-                "check that it is running, and check --endpoints, --cacert and --cert";
-            default ->
-                "if it has authentication enabled, check that --user has the role root and the right password; otherwise check its limits and its log";
-        };
+        String remedy = Endpoint.isUnreachable(call)
+                ? "check that it is running, and check --endpoints, --cacert and --cert"
+                : "if it has authentication enabled, check that --user has the role root and the right password; otherwise check its limits and its log";
         String cause = call.getCause() == null ? "" : " (" + call.getCause().getMessage() + ")";
         return "a call to the server failed with " + call.getMessage() + cause + "; " + remedy;
     }

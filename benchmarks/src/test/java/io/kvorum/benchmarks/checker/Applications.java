@@ -17,7 +17,7 @@ import io.kvorum.api.mvccpb.KeyValue;
 import io.kvorum.api.v3electionpb.CampaignResponse;
 import io.kvorum.api.v3lockpb.LockResponse;
 import io.kvorum.benchmarks.endpoint.Endpoint;
-import io.kvorum.benchmarks.endpoint.ResponseStream;
+import io.kvorum.benchmarks.endpoint.Exchange;
 import io.kvorum.benchmarks.recorder.Proxied;
 import io.kvorum.benchmarks.recording.Completeness;
 import io.kvorum.benchmarks.recording.Entry;
@@ -62,7 +62,7 @@ final class Applications {
     }
 
     /** Its revisions and versions are larger than those of a target that loads only the latest values. */
-    private static void createHistory(Endpoint server) {
+    static void createHistory(Endpoint server) {
         call(server, Methods.LEASE_GRANT, "ID: 77 TTL: 600");
         for (int i = 0; i < 5; i++) {
             call(server, Methods.PUT, "key: 'app/counter' value: '0'");
@@ -89,8 +89,8 @@ final class Applications {
         assertThatThrownBy(() -> send(method, text)).hasMessageContaining(error);
     }
 
-    private ResponseStream open(String method, String text) {
-        return new ResponseStream(client, USER, method, request(method, text));
+    private Exchange open(String method, String text) {
+        return new Exchange(client, USER, method, request(method, text));
     }
 
     private long grant(int seconds) {
@@ -98,8 +98,7 @@ final class Applications {
     }
 
     private void run() throws Exception {
-        try (ResponseStream watch =
-                open(Methods.WATCH, "create_request { " + ALL + "prev_kv: true start_revision: 3 }")) {
+        try (Exchange watch = open(Methods.WATCH, "create_request { " + ALL + "prev_kv: true start_revision: 3 }")) {
             long keyless = grant(1);
             long session = openSession();
             send(Methods.LEASE_KEEP_ALIVE, "ID: " + session);
@@ -132,7 +131,7 @@ final class Applications {
         }
     }
 
-    private static void awaitEvent(ResponseStream watch, String key, Event.EventType type) throws InterruptedException {
+    private static void awaitEvent(Exchange watch, String key, Event.EventType type) {
         List<Event> events;
         do {
             events = next(watch).getEventsList();
@@ -141,7 +140,7 @@ final class Applications {
                         && event.getKv().getKey().toStringUtf8().equals(key)));
     }
 
-    private static WatchResponse next(ResponseStream watch) throws InterruptedException {
+    private static WatchResponse next(Exchange watch) {
         return (WatchResponse) Objects.requireNonNull(watch.next(TIMEOUT));
     }
 
@@ -171,13 +170,13 @@ final class Applications {
         }
     }
 
-    private void elect() throws InterruptedException {
+    private void elect() {
         String campaign = "name: 'app/leader' value: 'candidate' lease: ";
         long successor = grant(600);
         var first = (CampaignResponse) send(ELECTION + "Campaign", campaign + grant(600));
         String leader = "leader { " + TextFormat.printer().printToString(first.getLeader()) + " }";
-        try (ResponseStream observer = open(Methods.OBSERVE, "name: 'app/leader'");
-                ResponseStream second = open(ELECTION + "Campaign", campaign + successor)) {
+        try (Exchange observer = open(Methods.OBSERVE, "name: 'app/leader'");
+                Exchange second = open(ELECTION + "Campaign", campaign + successor)) {
             assertThat(observer.next(TIMEOUT)).isNotNull();
             send(ELECTION + "Proclaim", leader + " value: 'elected'");
             assertThat(observer.next(TIMEOUT)).isNotNull();
@@ -234,10 +233,10 @@ final class Applications {
                 "success { request_put { key: 'app/direct' lease: 88 } } success { request_delete_range { key: 'app/many/' range_end: 'app/many0' } }");
     }
 
-    private void compact() throws InterruptedException {
+    private void compact() {
         call(client, Methods.COMPACT, "revision: 20");
         fails(Methods.RANGE, ALL + "revision: 19", "compacted");
-        try (ResponseStream late = open(Methods.WATCH, "create_request { " + ALL + "start_revision: 19 }")) {
+        try (Exchange late = open(Methods.WATCH, "create_request { " + ALL + "start_revision: 19 }")) {
             assertThat(next(late).getCreated()).isTrue();
             assertThat(next(late).getCompactRevision()).isEqualTo(20);
         }

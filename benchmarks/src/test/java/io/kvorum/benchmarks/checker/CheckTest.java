@@ -20,7 +20,7 @@ import io.kvorum.api.etcdserverpb.WatchResponse;
 import io.kvorum.api.mvccpb.Event;
 import io.kvorum.api.v3lockpb.LockResponse;
 import io.kvorum.benchmarks.endpoint.Endpoint;
-import io.kvorum.benchmarks.endpoint.ResponseStream;
+import io.kvorum.benchmarks.endpoint.Exchange;
 import io.kvorum.benchmarks.load.ClientAddress;
 import io.kvorum.benchmarks.load.LoadConnections;
 import io.kvorum.benchmarks.recorder.Proxied;
@@ -75,7 +75,7 @@ final class CheckTest {
         try (Kvorum member = member();
                 Proxied proxied = new Proxied(member.clientEndpoint(), small)) {
             Message create = Proxied.request(Methods.WATCH, "create_request { key: 'a' range_end: 'z' prev_kv: true }");
-            try (ResponseStream watch = new ResponseStream(proxied.client, Entry.ANONYMOUS, Methods.WATCH, create)) {
+            try (Exchange watch = new Exchange(proxied.client, Entry.ANONYMOUS, Methods.WATCH, create)) {
                 assertThat(watch.next(TIMEOUT)).isNotNull();
                 for (String puts : List.of(
                         "key: 'a' value: 'first'",
@@ -95,7 +95,7 @@ final class CheckTest {
         try (Endpoint target = new Endpoint(
                         new LoadConnections(List.of(new ClientAddress(port, false)), 1, new FaultyServer(fault)));
                 RecordingReader reader = RecordingReader.open(file)) {
-            return CheckCommand.check(reader, target, timeout, new PrintWriter(printed));
+            return CheckCommand.check(reader, target, timeout, false, new PrintWriter(printed));
         }
     }
 
@@ -167,7 +167,10 @@ final class CheckTest {
                 .as(printed::toString)
                 .isEqualTo(CheckCommand.EQUAL);
         assertThat(printed.toString().lines())
-                .contains("Compared: 50 revisions, 115 responses, 452 watch events", "EQUAL");
+                .contains(
+                        "Compared: 50 revisions, 115 responses, 452 watch events",
+                        "Bypassed the proxy: 3 writes",
+                        "EQUAL");
     }
 
     /** Starts a server without writing to it, and returns its port. */
@@ -270,6 +273,112 @@ final class CheckTest {
                 .contains("at revision 4", "response.responses[0].response_put.prev_kv(\"b\").value");
     }
 
+    @Test
+    void aRepeatedLastEventIsFound() throws Exception {
+        for (boolean recordedWatch : List.of(true, false)) {
+            int status = check(
+                    small,
+                    TIMEOUT,
+                    part -> part instanceof WatchResponse watch
+                                    && watch.getEventsCount() == 1
+                                    && watch.getEvents(0).getKv().getModRevision() == 4
+                                    && watch.getEvents(0).hasPrevKv() == recordedWatch
+                            ? watch.toBuilder().addEvents(watch.getEvents(0)).build()
+                            : part);
+            assertThat(status).as(printed::toString).isEqualTo(CheckCommand.DIFFERENT);
+            assertThat(printed.toString()).contains("recorded: none", "target:   {kv: {key: \"b\"");
+        }
+    }
+
+    @Test
+    void anEventAfterTheLastRecordedOneMustBeOneThatTheWatchWasDue() throws Exception {
+        Path file = ScriptedRecording.write(directory.resolve("unread"), """
+                start
+                1 Watch create_request{key:'a' watch_id:7}
+                1 < header{revision:100} watch_id:7 created:true
+                change header{revision:101} events{kv{key:'a' create_revision:101 mod_revision:101 version:1}} \
+                events{kv{key:'b' create_revision:101 mod_revision:101 version:1}}
+                """, Completeness.COMPLETE);
+        assertThat(check(file, TIMEOUT, UnaryOperator.identity())).isEqualTo(CheckCommand.EQUAL);
+
+        int status = check(file, TIMEOUT, part -> {
+            if (part instanceof WatchResponse watch && watch.getWatchId() == 7 && watch.getEventsCount() > 0) {
+                WatchResponse.Builder outsideTheRange = watch.toBuilder();
+                outsideTheRange.getEventsBuilder(0).getKvBuilder().setKey(ByteString.copyFromUtf8("b"));
+                return outsideTheRange.build();
+            }
+            return part;
+        });
+        assertThat(status).as(printed::toString).isEqualTo(CheckCommand.DIFFERENT);
+    }
+
+    @Test
+    void aRecordingWhoseClientsBypassedTheProxyIsIncomplete() throws Exception {
+        Path file = copy("bypassed", Completeness.COMPLETE, entry -> entry instanceof Entry.Open);
+        assertThat(check(file, TIMEOUT, UnaryOperator.identity())).isEqualTo(CheckCommand.INCOMPLETE);
+        assertThat(printed.toString()).contains("Bypassed the proxy: 3 writes", "JSON gateway");
+    }
+
+    @Test
+    void aPermissionThatIsChangedOutsideTheProxyIsNoDifference() throws Exception {
+        Path file = directory.resolve("granted");
+        try (Kvorum member = member()) {
+            try (Endpoint server = Proxied.connect(member.clientEndpoint())) {
+                Applications.createHistory(server);
+            }
+            try (Proxied proxied = new Proxied(member.clientEndpoint(), file)) {
+                String grant = "name: 'app' perm { permType: READWRITE key: 'x' range_end: 'y' }";
+                call(proxied.direct, Methods.AUTH + "RoleGrantPermission", grant);
+                call(proxied.client, "alice", Methods.PUT, "key: 'x'");
+                call(proxied.client, "alice", "v3lockpb.Lock/Lock", "name: 'x' lease: 77");
+                call(proxied.direct, Methods.AUTH + "RoleRevokePermission", "role: 'app' key: 'x' range_end: 'y'");
+                proxied.recorder.finish();
+            }
+        }
+        assertThat(check(file, TIMEOUT, UnaryOperator.identity()))
+                .as(printed::toString)
+                .isEqualTo(CheckCommand.INCOMPLETE);
+        assertThat(printed.toString()).contains("2 revisions, 2 responses", "users or roles were changed outside");
+    }
+
+    @Test
+    void aCheckThatKeepsGoingSummarisesTheDifferencesByKind() throws Exception {
+        Path file = ScriptedRecording.write(directory.resolve("differences"), """
+                start
+                1 Range key:'a'
+                1 < header{revision:100} count:5
+                2 Watch create_request{key:'a'}
+                2 < header{revision:100} created:true
+                3 Txn compare{key:'a' version:9} success{request_put{key:'a'}}
+                3 < header{revision:101} succeeded:true responses{response_put{header{revision:101}}}
+                change header{revision:101} events{kv{key:'a' create_revision:101 mod_revision:101 version:1}}
+                2 < events{kv{key:'a' value:'other' create_revision:101 mod_revision:101 version:1}}
+                4 Range key:'b'
+                4 < header{revision:101} count:6
+                5 Range key:'a' count_only:true
+                5 < header{revision:101} count:1
+                6 Txn compare{key:'a' version:1} success{request_put{key:'c'}}
+                6 < header{revision:101}
+                change header{revision:102} events{kv{key:'d' create_revision:102 mod_revision:102 version:1}}
+                7 Range key:'never reached'
+                7 < header{revision:102} count:7
+                """, Completeness.COMPLETE);
+        try (Kvorum member = member()) {
+            assertThat(WorkloadCommand.commandLine()
+                            .setOut(new PrintWriter(printed))
+                            .execute(
+                                    "check", file.toString(), "--keep-going", "--endpoints=" + member.clientEndpoint()))
+                    .isEqualTo(CheckCommand.DIFFERENT);
+        }
+        assertThat(printed.toString().lines().filter(line -> !line.startsWith(" ")))
+                .containsSubsequence(
+                        "Compared: 1 revisions, 2 responses, 0 watch events",
+                        "2 differences in KV/Range count, the first at revision 100:",
+                        "2 differences in KV/Txn revision, the first at revision 101:",
+                        "1 differences in Watch/Watch value, the first at revision 101:",
+                        "DIFFERENT at revision 102 of the recording; the check cannot go on from there");
+    }
+
     /** Copies the small recording without some entries. */
     private static Path copy(String name, Completeness completeness, Predicate<Entry> dropped) throws IOException {
         Path file = directory.resolve(name);
@@ -320,6 +429,17 @@ final class CheckTest {
 
     /** Makes a correct server look like one with a bug, by changing the messages within its responses. */
     private record FaultyServer(UnaryOperator<Message> fault) implements ClientInterceptor {
+        private Object inject(Object value) {
+            if (value instanceof Message message) {
+                Message.Builder changed = message.toBuilder();
+                message.getAllFields().forEach((field, inner) -> changed.setField(field, inject(inner)));
+                return fault.apply(changed.build());
+            }
+            return value instanceof List<?> list
+                    ? list.stream().map(this::inject).toList()
+                    : value;
+        }
+
         @Override
         public <Q, R> ClientCall<Q, R> interceptCall(MethodDescriptor<Q, R> method, CallOptions options, Channel next) {
             return new SimpleForwardingClientCall<>(next.newCall(method, options)) {
@@ -331,7 +451,7 @@ final class CheckTest {
                                 public void onMessage(R bytes) {
                                     Message response = Methods.response(
                                             method.getFullMethodName(), ByteString.copyFrom((byte[]) bytes));
-                                    super.onMessage(method.parseResponse(Messages.rewrite(response, fault)
+                                    super.onMessage(method.parseResponse(((Message) inject(response))
                                             .toByteString()
                                             .newInput()));
                                 }

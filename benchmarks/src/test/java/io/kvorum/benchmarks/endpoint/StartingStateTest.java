@@ -10,14 +10,12 @@ import io.kvorum.api.etcdserverpb.RangeResponse;
 import io.kvorum.api.mvccpb.KeyValue;
 import io.kvorum.benchmarks.recording.Completeness;
 import io.kvorum.benchmarks.recording.Entry;
-import io.kvorum.benchmarks.recording.Methods;
 import io.kvorum.benchmarks.recording.RecordingReader;
 import io.kvorum.benchmarks.recording.RecordingWriter;
 import io.kvorum.server.Kvorum;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -38,7 +36,7 @@ final class StartingStateTest {
                 .build();
     }
 
-    private RevisionMap load(Endpoint target, boolean exact, List<KeyValue> keys) throws IOException {
+    private Translation load(Endpoint target, boolean exact, List<KeyValue> keys) throws IOException {
         Path file = directory.resolve("state");
         try (RecordingWriter writer = RecordingWriter.create(file, new Entry.Start(1_000_000, false, "test"))) {
             for (KeyValue key : keys) {
@@ -49,7 +47,8 @@ final class StartingStateTest {
         }
         target.requireEmpty();
         try (RecordingReader reader = RecordingReader.open(file)) {
-            return StartingState.read(reader).loadKeys(target, exact, UnaryOperator.identity());
+            StartingState state = StartingState.read(reader);
+            return exact ? state.loadExactly(target) : state.loadInBatches(target, Copy.ONLY, later -> 0);
         }
     }
 
@@ -63,7 +62,7 @@ final class StartingStateTest {
                 .setKey(Endpoint.ALL_KEYS)
                 .setRangeEnd(Endpoint.ALL_KEYS)
                 .build();
-        return ((RangeResponse) target.admin(Methods.RANGE, all)).getKvsList();
+        return ((RangeResponse) target.admin(all)).getKvsList();
     }
 
     @Test
@@ -75,14 +74,8 @@ final class StartingStateTest {
                 key("d", 700, 700, 1));
         try (Kvorum member = Kvorum.embedded().inMemory().port(0).start();
                 Endpoint target = connect(member)) {
-            RevisionMap map = load(target, true, keys);
-            assertThat(keys(target))
-                    .map(kv -> kv.toBuilder()
-                            .setCreateRevision(map.toRecorded(kv.getCreateRevision()))
-                            .setModRevision(map.toRecorded(kv.getModRevision()))
-                            .setVersion(kv.getVersion() + map.versionOffset(kv.getKey()))
-                            .build())
-                    .isEqualTo(keys);
+            Translation map = load(target, true, keys);
+            assertThat(keys(target)).map(map::toRecorded).isEqualTo(keys);
             assertThat(LongStream.of(0, 19, 20, 21, 900, 1_000_000, 1_000_001).map(map::floor))
                     .containsExactly(0L, 1L, 2L, 2L, 5L, 5L, 6L);
             assertThat(LongStream.of(0, 19, 20, 21, 900, 1_000_000, 1_000_001).map(map::ceiling))
@@ -98,8 +91,8 @@ final class StartingStateTest {
                 .toList();
         try (Kvorum member = Kvorum.embedded().inMemory().port(0).start();
                 Endpoint target = connect(member)) {
-            RevisionMap map = load(target, false, keys);
-            assertThat(map.base()).isEqualTo(4);
+            Translation map = load(target, false, keys);
+            assertThat(target.revision()).isEqualTo(4);
             assertThat(keys(target))
                     .map(KeyValue::getModRevision)
                     .isEqualTo(keys.stream()

@@ -3,7 +3,7 @@ package io.kvorum.benchmarks.recorder;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import com.google.protobuf.TextFormat;
-import io.grpc.netty.NettyServerBuilder;
+import io.kvorum.benchmarks.endpoint.Address;
 import io.kvorum.benchmarks.endpoint.Endpoint;
 import io.kvorum.benchmarks.endpoint.EndpointOptions;
 import io.kvorum.benchmarks.recording.Entry;
@@ -13,6 +13,7 @@ import io.kvorum.spi.volume.VolumeFile;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import picocli.CommandLine;
@@ -31,10 +32,16 @@ public final class Proxied implements AutoCloseable {
         this(url, RecordingWriter.createFile(file), 1 << 26);
     }
 
-    Proxied(String url, VolumeFile file, long queueBytes) throws IOException {
+    Proxied(String url, VolumeFile file, long heapBytes) throws IOException {
+        this(url, file, heapBytes, Duration.ofMinutes(1));
+    }
+
+    Proxied(String url, VolumeFile file, long heapBytes, Duration memberTimeout) throws IOException {
         direct = connect(url);
-        NettyServerBuilder listener = NettyServerBuilder.forAddress(new InetSocketAddress("127.0.0.1", 0));
-        recorder = new Recorder(direct, listener, file, Entry.ANONYMOUS, queueBytes, warnings::add);
+        Address member = CommandLine.populateCommand(new EndpointOptions(), "--endpoints=" + url)
+                .address(0);
+        Recorder.Route route = new Recorder.Route(new InetSocketAddress("127.0.0.1", 0), null, member, Entry.ANONYMOUS);
+        recorder = new Recorder(direct, route, file, heapBytes, memberTimeout, warnings::add);
         client = connect("http://127.0.0.1:" + recorder.port());
     }
 

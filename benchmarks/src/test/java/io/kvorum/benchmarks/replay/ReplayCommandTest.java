@@ -2,6 +2,7 @@ package io.kvorum.benchmarks.replay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.kvorum.api.etcdserverpb.LeaseLeasesRequest;
 import io.kvorum.api.etcdserverpb.LeaseLeasesResponse;
@@ -10,7 +11,6 @@ import io.kvorum.api.etcdserverpb.RangeResponse;
 import io.kvorum.benchmarks.endpoint.Endpoint;
 import io.kvorum.benchmarks.endpoint.EndpointOptions;
 import io.kvorum.benchmarks.recording.Completeness;
-import io.kvorum.benchmarks.recording.Methods;
 import io.kvorum.benchmarks.workload.WorkloadCommand;
 import io.kvorum.server.Kvorum;
 import java.io.IOException;
@@ -79,7 +79,7 @@ final class ReplayCommandTest {
                 .boxed()
                 .flatMap(copy -> Stream.of(expected).map(key -> (copies == 1 ? "" : "/copy-" + copy + "/") + key))
                 .toList();
-        assertThat(((RangeResponse) target.admin(Methods.RANGE, all)).getKvsList())
+        assertThat(((RangeResponse) target.admin(all)).getKvsList())
                 .map(kv -> kv.getKey().toStringUtf8() + "=" + kv.getValue().toStringUtf8())
                 .isEqualTo(prefixed);
     }
@@ -179,8 +179,7 @@ final class ReplayCommandTest {
                 """, 2);
 
         assertKeys(2);
-        assertThat(((LeaseLeasesResponse) target.admin(Methods.LEASE_LEASES, LeaseLeasesRequest.getDefaultInstance()))
-                        .getLeasesCount())
+        assertThat(((LeaseLeasesResponse) target.admin(LeaseLeasesRequest.getDefaultInstance())).getLeasesCount())
                 .isEqualTo(2);
     }
 
@@ -230,6 +229,43 @@ final class ReplayCommandTest {
         replayCleanly("start\n" + puts + "change header{revision:301}" + deletions, 2);
 
         assertKeys(2, "k0=198", "k1=199");
+    }
+
+    @Test
+    void allEndpointsMustBeEmptyAndInOneCluster() throws IOException {
+        String script = """
+                start
+                1 Range key:'a'
+                1 < header{revision:100}
+                2 DeleteRange key:'live'
+                2 < header{revision:100}
+                """;
+        try (Kvorum other = Kvorum.embedded().inMemory().port(0).start()) {
+            String second = "--endpoints=" + other.clientEndpoint();
+            assertThat(replay(script, second)).contains("not members of one cluster");
+            assertThat(status).isEqualTo(3);
+
+            other.client().put("live", "data");
+            assertThat(replay(script, second)).contains("the target holds data (keys: 1)");
+            assertThat(replay("start", second)).as("an unused endpoint").contains("the target holds data");
+            assertThat(other.client().get("live")).isPresent();
+        }
+        replay(script, connection[0]);
+        assertThat(status).as("two URLs of one cluster").isZero();
+    }
+
+    @Test
+    void aStartedServerIsSaidToBeCold() throws IOException {
+        String etcd = System.getProperty("kvorum.etcd37", "");
+        assumeTrue(!etcd.isEmpty(), "needs -Dkvorum.etcd37");
+        String script = "start\nchange header{revision:101} events{kv{key:'a'}}";
+        Path file = ScriptedRecording.write(directory.resolve("recording"), script, completeness);
+        StringWriter output = new StringWriter();
+        assertThat(WorkloadCommand.commandLine()
+                        .setOut(new PrintWriter(output))
+                        .execute("replay", file.toString(), "--etcd=" + etcd, "--directory=" + directory))
+                .isZero();
+        assertThat(output.toString()).contains("etcd round 1", "The servers were cold");
     }
 
     @Test

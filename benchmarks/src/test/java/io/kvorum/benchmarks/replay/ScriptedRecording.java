@@ -10,6 +10,7 @@ import io.kvorum.api.etcdserverpb.WatchResponse;
 import io.kvorum.api.mvccpb.KeyValue;
 import io.kvorum.api.rpc.EtcdRpcs;
 import io.kvorum.api.rpc.Rpc;
+import io.kvorum.benchmarks.recording.CallKind;
 import io.kvorum.benchmarks.recording.Completeness;
 import io.kvorum.benchmarks.recording.Entry;
 import io.kvorum.benchmarks.recording.Methods;

@@ -65,32 +65,20 @@ final class RecordingsTest {
                                 new EndpointOptions(), "--endpoints=" + member.clientEndpoint())
                         .connect(1)) {
             awaitArchived(archive, 1);
-            server.admin(
-                    Methods.AUTH + "RoleAdd",
-                    AuthRoleAddRequest.newBuilder().setName("reader").build());
-            server.admin(
-                    Methods.AUTH + "UserAdd",
-                    AuthUserAddRequest.newBuilder()
-                            .setName("ann")
-                            .setPassword("secret")
-                            .build());
-            server.admin(
-                    Methods.LEASE_GRANT,
-                    LeaseGrantRequest.newBuilder().setID(7).setTTL(600).build());
-            server.admin(
-                    Methods.LEASE_GRANT,
-                    LeaseGrantRequest.newBuilder().setID(8).setTTL(900).build());
-            server.admin(Methods.PUT, put("a", "old").build());
-            server.admin(Methods.PUT, put("gone", "").build());
-            server.admin(Methods.PUT, put("a", "leased").setLease(7).build());
-            server.admin(
-                    Methods.DELETE_RANGE,
-                    DeleteRangeRequest.newBuilder()
-                            .setKey(ByteString.copyFromUtf8("gone"))
-                            .build());
-            server.admin(
-                    Methods.COMPACT,
-                    CompactionRequest.newBuilder().setRevision(5).build());
+            server.admin(AuthRoleAddRequest.newBuilder().setName("reader").build());
+            server.admin(AuthUserAddRequest.newBuilder()
+                    .setName("ann")
+                    .setPassword("secret")
+                    .build());
+            server.admin(LeaseGrantRequest.newBuilder().setID(7).setTTL(600).build());
+            server.admin(LeaseGrantRequest.newBuilder().setID(8).setTTL(900).build());
+            server.admin(put("a", "old").build());
+            server.admin(put("gone", "").build());
+            server.admin(put("a", "leased").setLease(7).build());
+            server.admin(DeleteRangeRequest.newBuilder()
+                    .setKey(ByteString.copyFromUtf8("gone"))
+                    .build());
+            server.admin(CompactionRequest.newBuilder().setRevision(5).build());
             TxnRequest.Builder txn = TxnRequest.newBuilder();
             txn.addCompareBuilder()
                     .setKey(ByteString.copyFromUtf8("a"))
@@ -99,10 +87,8 @@ final class RecordingsTest {
             txn.addSuccessBuilder().setRequestPut(put("b", "rejected"));
             txn.addFailureBuilder().setRequestPut(put("b", "otherwise"));
             txn.addFailureBuilder().setRequestPut(put("c", "too"));
-            server.admin(Methods.TXN, txn.build());
-            server.admin(
-                    Methods.LEASE_REVOKE,
-                    LeaseRevokeRequest.newBuilder().setID(7).build());
+            server.admin(txn.build());
+            server.admin(LeaseRevokeRequest.newBuilder().setID(7).build());
             ByteString file = ByteString.EMPTY;
             Iterator<byte[]> parts = ClientCalls.blockingServerStreamingCall(
                     server.channel(0, Entry.ANONYMOUS),

@@ -1,0 +1,53 @@
+package io.kvorum.benchmarks.source;
+
+import com.google.common.base.Preconditions;
+import io.kvorum.benchmarks.endpoint.EndpointOptions;
+import io.kvorum.benchmarks.recording.RecordingReader;
+import io.kvorum.benchmarks.server.ServerCommand;
+import io.kvorum.benchmarks.server.ServerOptions;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The command-line arguments of check and replay: a workload, and the servers to send it to. */
+public final class WorkloadOptions {
+    @Parameters(
+            index = "0",
+            paramLabel = "WORKLOAD",
+            description = "A recording, a backup of etcd or Kvorum, or a Kvorum archive.")
+    private String location = "";
+
+    @Option(names = "--archive-key-file", paramLabel = "FILE", description = "The key of an encrypted archive.")
+    private @Nullable Path archiveKeyFile;
+
+    @Parameters(index = "1..*", paramLabel = "NAME=SETTINGS", description = ServerOptions.CONFIGURATIONS)
+    private Map<String, String> configurations = new LinkedHashMap<>();
+
+    @Mixin
+    private ServerOptions servers = new ServerOptions();
+
+    @Mixin
+    public EndpointOptions running = new EndpointOptions();
+
+    /** Returns the servers to start; none with {@code --endpoints}. */
+    public List<ServerCommand> servers(int members, boolean withEtcd) {
+        if (running.urls().isEmpty()) {
+            servers.searchPath(withEtcd);
+        }
+        List<ServerCommand> commands = servers.commands(configurations, members);
+        Preconditions.checkArgument(
+                commands.isEmpty() || running.urls().isEmpty(),
+                "give either --endpoints or servers to start, not both");
+        return commands;
+    }
+
+    public RecordingReader open() throws IOException {
+        return Recordings.open(location, archiveKeyFile);
+    }
+}

@@ -206,6 +206,7 @@ final class CheckTest {
         assertThat(status).isEqualTo(CheckCommand.DIFFERENT);
         assertThat(printed.toString()).isEqualToNormalizingNewlines("""
                 Compared: 3 revisions, 5 responses, 4 watch events
+                Bypassed the proxy: 0 writes
                 DIFFERENT at revision 4 of the recording
                   in:       KV/Range {key: "a", range_end: "z", limit: 1}
                   field:    response.count

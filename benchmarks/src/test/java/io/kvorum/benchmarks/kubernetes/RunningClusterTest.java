@@ -142,7 +142,7 @@ final class RunningClusterTest {
                             "--catch-up", "cannot be used with --endpoints",
                             "--etcd=etcd", "use either --endpoints",
                             "--key=client.key", "use --cert and --key together",
-                            "--endpoints=no-scheme", "must be http://HOST:PORT")
+                            "--endpoints=ftp://127.0.0.1:1", "use http://HOST:PORT")
                     .forEach((option, message) -> {
                         assertThat(run(member.clientEndpoint(), option)).isEqualTo(2);
                         assertThat(printed.toString()).contains(message);

@@ -108,7 +108,7 @@ final class RecorderTest {
             try (Kvorum restored =
                     member().port(URI.create(first.clientEndpoint()).getPort()).start()) {
                 assertThat(restored.client().get("k0")).isEmpty();
-                assertThat(proxied.warnings.take()).contains("revision went backwards");
+                Await.until(() -> proxied.warnings.toString().contains("revision went backwards"), 120, "the warning");
                 assertThat(proxied.recorder.finish()).isEqualTo(Completeness.REVISION_WENT_BACK);
             }
         } finally {
@@ -132,9 +132,7 @@ final class RecorderTest {
         try (Kvorum member = member().port(0).start();
                 Proxied proxied = new Proxied(member.clientEndpoint(), file)) {
             call(proxied.client, Methods.AUTH + "UserAdd", "name: 'root'");
-            proxied.client.admin(
-                    Methods.AUTH + "UserAdd",
-                    Proxied.request(Methods.AUTH + "UserAdd", "name: 'bob' hashedPassword: 'aG9yc2U='"));
+            proxied.client.admin(Proxied.request(Methods.AUTH + "UserAdd", "name: 'bob' hashedPassword: 'aG9yc2U='"));
             call(proxied.client, Methods.AUTH + "UserGrantRole", "user: 'root' role: 'root'");
             call(proxied.client, Methods.AUTH + "AuthEnable", "");
             proxied.client.forgetTokens();

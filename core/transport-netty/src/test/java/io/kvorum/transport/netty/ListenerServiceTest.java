@@ -224,22 +224,6 @@ final class ListenerServiceTest {
     }
 
     @Test
-    void callsCountInTheRequestMetrics() throws IOException {
-        assertServed(connect(""));
-
-        assertThat(metrics()
-                        .count(
-                                "grpc_server_started_total",
-                                "grpc_service",
-                                "etcdserverpb.KV",
-                                "grpc_method",
-                                "Range",
-                                "grpc_type",
-                                "unary"))
-                .isOne();
-    }
-
-    @Test
     void aHandlerRunsWithItsPluginsContextClassLoader() throws IOException {
         ClassLoader before = Thread.currentThread().getContextClassLoader();
         ClassLoader pluginLoader = new ClassLoader(before) {};

@@ -1,6 +1,7 @@
 package io.kvorum.spi.client;
 
 import io.kvorum.api.rpc.Services;
+import io.kvorum.spi.Experimental;
 import java.time.Duration;
 import java.util.List;
 
@@ -10,6 +11,16 @@ import java.util.List;
  * threads call {@link #drain} and then {@link #close}. All may block.
  */
 public interface ClientTransport extends AutoCloseable {
+    /**
+     * Runs two transports as one, for example one on UDP and one on TCP. Each step goes to {@code first}, and then to {@code second}.
+     *
+     * @since 1.16
+     */
+    @Experimental
+    static ClientTransport both(ClientTransport first, ClientTransport second) {
+        return new TransportPair(first, second);
+    }
+
     /**
      * Opens the sockets. Connections are accepted and wait (R394, C74, CLI-6).
      *
@@ -34,6 +45,16 @@ public interface ClientTransport extends AutoCloseable {
             case "http", "unix" -> Encryption.NONE;
             default -> Encryption.UNKNOWN;
         };
+    }
+
+    /**
+     * Whether the transport counts its calls in the {@code grpc_server_} metrics itself. If not, the server counts them.
+     *
+     * @since 1.16
+     */
+    @Experimental
+    default boolean countsCalls() {
+        return false;
     }
 
     /**

@@ -1,6 +1,8 @@
 package io.kvorum.spi.client;
 
+import io.kvorum.api.RequestContext;
 import io.kvorum.spi.ComponentException;
+import io.kvorum.spi.Experimental;
 import io.kvorum.spi.ServiceLookup;
 import io.kvorum.spi.runtime.NodeRuntime;
 import io.kvorum.spi.tls.TlsIdentity;
@@ -51,6 +53,33 @@ public interface ClientTransportContext {
      */
     default ClientTransport listenAndGreet(ListenUrls urls, Function<Connection, ConnectionHandler> handlers) {
         return listenerService(urls).listenAndGreet(this, urls, handlers);
+    }
+
+    /**
+     * Like {@link #listen}, on UDP. Each datagram is a short-lived {@link Connection} with a handler of its own (LIS-8 to LIS-10). The
+     * bound URLs have {@code +udp} after the scheme. To serve TCP too, use {@link ClientTransport#both}.
+     *
+     * @param urls without TLS; see {@link ListenUrls#datagramSetting}
+     * @since 1.16
+     */
+    @Experimental
+    default ClientTransport listenForDatagrams(ListenUrls urls, Function<Connection, ConnectionHandler> handlers) {
+        return listenerService(urls).listenForDatagrams(this, urls, handlers);
+    }
+
+    /**
+     * The same call with the transport's identity instead of the client's, for a protocol without credentials. While authentication is
+     * enabled, it has the permissions of the local user {@code kvorum-service/transport/NAME}, and so none until the operator adds that
+     * user and grants it a role. Every client that reaches the transport gets them. Any thread.
+     *
+     * <p>A context without users, such as the contract kit's, returns {@code call}.
+     *
+     * @see Connection#useOwnIdentity
+     * @since 1.16
+     */
+    @Experimental
+    default RequestContext withOwnIdentity(RequestContext call) {
+        return call;
     }
 
     private static ListenerService listenerService(ListenUrls urls) {

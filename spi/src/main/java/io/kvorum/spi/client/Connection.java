@@ -4,6 +4,7 @@ import io.kvorum.api.ClientStream;
 import io.kvorum.api.Reply;
 import io.kvorum.api.RequestContext;
 import io.kvorum.api.Sink;
+import io.kvorum.spi.Experimental;
 import io.kvorum.spi.runtime.Cancellable;
 import java.time.Duration;
 import java.util.function.BiFunction;
@@ -13,6 +14,9 @@ import java.util.function.Consumer;
  * A client connection of the {@link ListenerService}. Use it only from its {@link ConnectionHandler} and from the
  * callbacks passed to its methods, which all run on the connection's thread. A call, stream, write or close from
  * another thread throws {@link IllegalStateException}; use {@link #execute} to get there. No method blocks.
+ *
+ * <p>With {@link ClientTransportContext#listenForDatagrams}, it represents one datagram and its sender. It then has no streams, and
+ * closes as soon as no call, task or timer is pending.
  */
 public interface Connection {
     /** Returns a service such as {@code Kv}. Throws a {@code KvorumException} with {@code UNIMPLEMENTED} if the member lacks it. */
@@ -23,6 +27,17 @@ public interface Connection {
      * token, also for further requests.
      */
     void useToken(String token);
+
+    /**
+     * Gives the calls and streams that start from now on {@linkplain ClientTransportContext#withOwnIdentity the transport's identity},
+     * until {@link #useToken} is called.
+     *
+     * @since 1.16
+     */
+    @Experimental
+    default void useOwnIdentity() {
+        throw new UnsupportedOperationException("this listener service has no identity for transports");
+    }
 
     /**
      * Calls a service on behalf of the client. A failure goes to {@link ConnectionHandler#onError}.
@@ -40,7 +55,7 @@ public interface Connection {
      */
     <Q, R> Requests<Q> openStream(BiFunction<RequestContext, Sink<R>, ClientStream<Q>> method, Consumer<R> onResponse);
 
-    /** Queues bytes for the client. The array must not be modified afterwards. */
+    /** Queues bytes for the client; on UDP, as one datagram. The array must not be modified afterwards. */
     void write(byte[] bytes);
 
     /**

@@ -10,7 +10,7 @@ import java.nio.ByteBuffer;
 public interface ConnectionHandler {
     /**
      * Handles the first request in {@code input}, and advances the position past it. If the request is incomplete, it leaves the
-     * position unchanged, and is called again when more bytes have arrived.
+     * position unchanged, and is called again when more bytes have arrived. On UDP, it is called once, with the whole datagram.
      *
      * @param input the bytes that have not been consumed; read-only, and valid only until this method returns
      * @throws KvorumException to pass it to {@link #onError}. If the position is unchanged, the connection then closes

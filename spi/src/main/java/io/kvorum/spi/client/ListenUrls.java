@@ -1,5 +1,6 @@
 package io.kvorum.spi.client;
 
+import io.kvorum.spi.Experimental;
 import io.kvorum.spi.config.ConfigKey;
 import java.net.URI;
 import java.util.List;
@@ -9,7 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The TCP addresses of one protocol, for {@link ClientTransportContext#listen}.
+ * The addresses of one protocol, for {@link ClientTransportContext#listen} and {@link ClientTransportContext#listenForDatagrams}.
  *
  * @param scheme the URL scheme without TLS, such as {@code redis}; also the protocol's name in metrics and in ALPN
  * @param urls at least one {@code scheme://host:port}. An {@code s} after the scheme selects TLS, and port 0 picks a free port
@@ -39,6 +40,27 @@ public record ListenUrls(String scheme, List<URI> urls) {
                 parse(scheme, scheme + "://127.0.0.1:" + defaultPort),
                 "URLs to listen on: " + scheme + "://host:port, or " + scheme + "s://host:port for TLS.",
                 text -> parse(scheme, text));
+    }
+
+    /**
+     * Like {@link #setting}, for UDP, which has no TLS.
+     *
+     * @since 1.16
+     */
+    @Experimental
+    public static ConfigKey<ListenUrls> datagramSetting(String name, String scheme, int defaultPort) {
+        String form = scheme + "://host:port";
+        return ConfigKey.of(
+                name,
+                "urls",
+                parse(scheme, scheme + "://127.0.0.1:" + defaultPort),
+                "URLs to listen on: " + form + ".",
+                text -> {
+                    if (!Stream.of(text.split(",")).allMatch(url -> url.strip().startsWith(scheme + "://"))) {
+                        throw new IllegalArgumentException("expected " + form + "; UDP does not support TLS");
+                    }
+                    return parse(scheme, text);
+                });
     }
 
     private static ListenUrls parse(String scheme, String text) {

@@ -1,5 +1,6 @@
 package io.kvorum.spi.client;
 
+import io.kvorum.spi.Experimental;
 import java.util.function.Function;
 
 /**
@@ -24,7 +25,15 @@ import java.util.function.Function;
  * <tr><td>LIS-7</td><td>When a client closes the connection or its sending side, the requests that have arrived are still handled, and
  * their responses are sent if possible. Streams then end. A call that takes five more seconds is cancelled, and ends the
  * connection.</td></tr>
+ * <tr><td>LIS-8</td><td>Each datagram gets a connection and a handler of its own. The handler receives the whole datagram once, and
+ * each write sends one datagram to the sender. The connection closes as soon as no call, task or timer is pending.</td></tr>
+ * <tr><td>LIS-9</td><td>A datagram's connection lasts at most five seconds. Calls that are still in progress are then cancelled, and the
+ * handler receives a deadline error.</td></tr>
+ * <tr><td>LIS-10</td><td>A socket handles at most 1,024 datagrams at once, and they count against the client memory budget. Further
+ * datagrams, and responses that cannot be sent, are dropped and counted.</td></tr>
  * </table>
+ *
+ * <p>LIS-8 to LIS-10 are experimental. For datagrams, they replace LIS-2 to LIS-5 and LIS-7.
  */
 public interface ListenerService {
     /** Implements {@link ClientTransportContext#listen}. */
@@ -39,5 +48,16 @@ public interface ListenerService {
     default ClientTransport listenAndGreet(
             ClientTransportContext context, ListenUrls urls, Function<Connection, ConnectionHandler> handlers) {
         throw new UnsupportedOperationException("this listener service waits for the client's first bytes");
+    }
+
+    /**
+     * Implements {@link ClientTransportContext#listenForDatagrams}.
+     *
+     * @since 1.16
+     */
+    @Experimental
+    default ClientTransport listenForDatagrams(
+            ClientTransportContext context, ListenUrls urls, Function<Connection, ConnectionHandler> handlers) {
+        throw new UnsupportedOperationException("this listener service supports only TCP");
     }
 }

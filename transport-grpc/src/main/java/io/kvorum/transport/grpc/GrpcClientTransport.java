@@ -72,6 +72,11 @@ final class GrpcClientTransport implements ClientTransport {
     }
 
     @Override
+    public boolean countsCalls() {
+        return true;
+    }
+
+    @Override
     public void serve(Services services) {
         HealthService health = new HealthService(services);
         List<ServedMethod<?, ?>> methods = new ServerMethods(environment).of(services, health);

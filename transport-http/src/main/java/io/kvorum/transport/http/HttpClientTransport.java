@@ -91,6 +91,11 @@ final class HttpClientTransport implements ClientTransport {
     }
 
     @Override
+    public boolean countsCalls() {
+        return true;
+    }
+
+    @Override
     public void beginMonitoring(Services services) {
         monitoring = monitoringPages(services);
     }

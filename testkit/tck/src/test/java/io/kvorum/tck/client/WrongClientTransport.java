@@ -34,6 +34,11 @@ final class WrongClientTransport implements ClientTransport {
     }
 
     @Override
+    public boolean countsCalls() {
+        return right.countsCalls();
+    }
+
+    @Override
     public void bind() {
         try {
             right.bind();

@@ -1,5 +1,6 @@
 package io.kvorum.server.clients;
 
+import io.kvorum.api.RequestContext;
 import io.kvorum.api.rpc.Services;
 import io.kvorum.server.config.Configuration;
 import io.kvorum.server.config.setting.MemberSettings;
@@ -27,9 +28,11 @@ import java.util.function.Supplier;
 public final class ClientPort {
     private final Map<ClientTransport, Part> transports;
     private final List<ServedAddress> addresses;
+    private final NodeRuntime runtime;
 
-    private ClientPort(Map<ClientTransport, Part> transports, List<Endpoint> endpoints) {
+    private ClientPort(Map<ClientTransport, Part> transports, List<Endpoint> endpoints, NodeRuntime runtime) {
         this.transports = transports;
+        this.runtime = runtime;
         Map<String, List<String>> takers = new LinkedHashMap<>();
         Map<String, Encryption> encryption = new LinkedHashMap<>();
         forEach(transport -> {
@@ -46,6 +49,7 @@ public final class ClientPort {
     }
 
     private record Context(
+            String transport,
             NodeRuntime runtime,
             List<Endpoint> endpoints,
             Optional<TlsIdentity> tls,
@@ -55,6 +59,11 @@ public final class ClientPort {
         @Override
         public <T> T shared(Class<T> type, Supplier<T> supplier) {
             return sharedInstances.get(type, supplier);
+        }
+
+        @Override
+        public RequestContext withOwnIdentity(RequestContext call) {
+            return TransportUser.identify(transport, call);
         }
     }
 
@@ -67,21 +76,20 @@ public final class ClientPort {
         ClientEndpoints.checkHttpAddresses(configuration);
         Optional<TlsIdentity> tls =
                 new TlsIdentities(configuration.values(), configuration.dataDirectory()).clientPort();
-        ClientTransportContext context = new Context(
-                runtime,
-                ClientEndpoints.of(configuration, tls),
-                tls,
-                configuration.get(MemberSettings.MAX_REQUEST_BYTES).intValue(),
-                resources.opened("shared listeners", new SharedInstances()));
+        List<Endpoint> endpoints = ClientEndpoints.of(configuration, tls);
+        int requestBytesMax =
+                configuration.get(MemberSettings.MAX_REQUEST_BYTES).intValue();
+        SharedInstances shared = resources.opened("shared listeners", new SharedInstances());
         Map<ClientTransport, Part> transports = new LinkedHashMap<>();
         for (Part part : configuration.parts().clientTransports()) {
+            ClientTransportContext context = new Context(part.name(), runtime, endpoints, tls, requestBytesMax, shared);
             ClientTransportFactory factory = (ClientTransportFactory) part.factory();
             ClientTransport transport = part.call(() -> factory.create(configuration.of(part), context));
             resources.opened("client transport " + part.name(), () -> part.run(transport::close));
             transports.put(transport, part);
         }
         transports.forEach((transport, part) -> part.run(transport::bind));
-        return new ClientPort(transports, context.endpoints());
+        return new ClientPort(transports, endpoints, runtime);
     }
 
     /** Each address once, also after the transports are closed. */
@@ -91,11 +99,17 @@ public final class ClientPort {
 
     /** Answers who asks about the member itself, ready or not. */
     public void beginMonitoring(Services services) {
-        forEach(transport -> transport.beginMonitoring(services));
+        forEach(transport -> transport.beginMonitoring(servicesOf(transport, services)));
     }
 
     public void serve(Services services) {
-        forEach(transport -> transport.serve(services));
+        forEach(transport -> transport.serve(servicesOf(transport, services)));
+    }
+
+    private Services servicesOf(ClientTransport transport, Services all) {
+        return transport.countsCalls()
+                ? all
+                : TransportServices.filtered(all, transports.get(transport).name(), runtime);
     }
 
     /** Takes no more calls; waits for those under way, all in all at most for {@code limit}. */

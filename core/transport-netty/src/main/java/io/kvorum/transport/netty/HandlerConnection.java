@@ -6,8 +6,6 @@ import io.kvorum.api.RequestContext;
 import io.kvorum.api.Sink;
 import io.kvorum.api.error.ErrorCode;
 import io.kvorum.api.error.KvorumException;
-import io.kvorum.api.error.Retry;
-import io.kvorum.api.error.StatusCode;
 import io.kvorum.api.rpc.Services;
 import io.kvorum.spi.client.ClientCall;
 import io.kvorum.spi.client.ClientTransportContext;
@@ -25,7 +23,7 @@ import io.netty.util.concurrent.Future;
 import io.netty.util.concurrent.FutureListener;
 import io.netty.util.concurrent.Promise;
 import java.io.IOException;
-import java.security.cert.X509Certificate;
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -52,12 +50,9 @@ final class HandlerConnection extends ChannelInboundHandlerAdapter implements Co
     private static final Duration CALL_LIMIT_AFTER_INPUT = Duration.ofSeconds(5);
 
     private final Channel channel;
-    private final ClassLoader pluginLoader;
-    private final MemoryBudget budget;
-    private final Services services;
-    private final HandlerMetrics metrics;
+    private final HandlerCode code;
+    private final HandlerCalls caller;
     private final Consumer<Throwable> onHandlerFailure;
-    private final List<X509Certificate> certificates;
     private final HandlerInput input;
     private final HandlerOutput output;
     private final Set<ClientCall> calls = new HashSet<>();
@@ -65,7 +60,6 @@ final class HandlerConnection extends ChannelInboundHandlerAdapter implements Co
     private final List<HandlerStream<?, ?>> streams = new ArrayList<>();
     private final Promise<Void> ended;
     private ConnectionHandler handler;
-    private Optional<String> token = Optional.empty();
     private Optional<KvorumException> closeReason = Optional.empty();
     private boolean closing;
     private boolean inputEnded;
@@ -78,16 +72,18 @@ final class HandlerConnection extends ChannelInboundHandlerAdapter implements Co
             Channel channel,
             ClientTransportContext context,
             Services services,
-            HandlerMetrics metrics,
-            ClassLoader pluginLoader,
+            HandlerCode code,
             Consumer<Throwable> onHandlerFailure) {
         this.channel = channel;
-        this.pluginLoader = pluginLoader;
-        this.budget = context.runtime().clientMemory();
-        this.services = services;
-        this.metrics = metrics;
+        this.code = code;
+        this.caller = new HandlerCalls(
+                context,
+                services,
+                (InetSocketAddress) channel.remoteAddress(),
+                ConnectionSecurity.of(channel).certificateChain(),
+                channel.eventLoop());
         this.onHandlerFailure = onHandlerFailure;
-        this.certificates = ConnectionSecurity.of(channel).certificateChain();
+        MemoryBudget budget = context.runtime().clientMemory();
         long limit = (long) context.requestBytesMax() + ClientTransportContext.MESSAGE_OVERHEAD;
         this.input = new HandlerInput(
                 new CallAccount(budget, ConnectionMemory.of(channel)), (int) Math.min(limit, Integer.MAX_VALUE));
@@ -115,35 +111,31 @@ final class HandlerConnection extends ChannelInboundHandlerAdapter implements Co
 
     @Override
     public <S> S service(Class<S> type) {
-        return services.find(type)
-                .orElseThrow(() -> KvorumException.withText(
-                        StatusCode.UNIMPLEMENTED, "unknown service " + type.getSimpleName(), Retry.NEVER));
+        return caller.service(type);
     }
 
     @Override
-    public void useToken(String newToken) {
-        token = Optional.of(newToken);
+    public void useToken(String token) {
+        caller.useToken(token);
+    }
+
+    @Override
+    public void useOwnIdentity() {
+        caller.useOwnIdentity();
     }
 
     @Override
     public <Q, R> void call(UnaryMethod<Q, R> method, Q request, Consumer<R> onResponse) {
         requireEventLoop();
-        ClientCall call = new HandlerCall(budget, channel, certificates, token);
+        ClientCall call = caller.create(RequestContext.NO_DEADLINE);
         calls.add(call);
         if (inputEnded) {
             limit(call);
         }
-        Reply<R> reply = metrics.counting(
-                call,
-                request,
-                Reply.of(
-                        response -> execute(() -> respond(call, () -> onResponse.accept(response))),
-                        error -> execute(() -> respond(call, () -> handler.onError(error)))));
-        try {
-            method.call(call, request, reply);
-        } catch (KvorumException error) {
-            reply.fail(error);
-        }
+        Reply<R> reply = Reply.of(
+                response -> execute(() -> respond(call, () -> onResponse.accept(response))),
+                error -> execute(() -> respond(call, () -> handler.onError(error))));
+        caller.start(call, method, request, reply);
     }
 
     private void limit(ClientCall call) {
@@ -168,9 +160,8 @@ final class HandlerConnection extends ChannelInboundHandlerAdapter implements Co
     public <Q, R> Requests<Q> openStream(
             BiFunction<RequestContext, Sink<R>, ClientStream<Q>> method, Consumer<R> onResponse) {
         requireEventLoop();
-        HandlerStream<Q, R> stream =
-                new HandlerStream<>(this, new HandlerCall(budget, channel, certificates, token), onResponse);
-        stream.open(method);
+        HandlerStream<Q, R> stream = new HandlerStream<>(this, caller.create(RequestContext.NO_DEADLINE), onResponse);
+        stream.open((call, sink) -> method.apply(caller.identify(call), sink));
         streams.add(stream);
         return stream;
     }
@@ -220,17 +211,10 @@ final class HandlerConnection extends ChannelInboundHandlerAdapter implements Co
     }
 
     private void guard(Runnable pluginCode) {
-        Thread thread = Thread.currentThread();
-        ClassLoader before = thread.getContextClassLoader();
-        thread.setContextClassLoader(pluginLoader);
-        try {
-            pluginCode.run();
-        } catch (Throwable failure) {
+        code.guard(pluginCode, failure -> {
             onHandlerFailure.accept(failure);
             output.abort();
-        } finally {
-            thread.setContextClassLoader(before);
-        }
+        });
         if (socketClosed && output.isClosed() && !ending) {
             end();
         }

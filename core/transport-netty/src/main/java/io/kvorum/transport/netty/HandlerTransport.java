@@ -33,16 +33,12 @@ final class HandlerTransport implements ClientTransport, ClientProtocol {
     private final ListenUrls urls;
     private final Function<Connection, ConnectionHandler> handlers;
     private final boolean greets;
-    /** The server sets it as the context class loader while a factory creates its transport. */
-    private final ClassLoader pluginLoader = Thread.currentThread().getContextClassLoader();
-
-    private final Metrics.Counter failures;
+    private final HandlerCode code;
     private final ProtocolGate gate = new ProtocolGate(this);
     private final ChannelGroup sockets = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
     private final Set<HandlerConnection> connections = ConcurrentHashMap.newKeySet();
     private final List<String> boundUrls = new ArrayList<>();
     private volatile Services services;
-    private volatile HandlerMetrics callMetrics;
     private volatile boolean stopped;
 
     HandlerTransport(
@@ -61,24 +57,12 @@ final class HandlerTransport implements ClientTransport, ClientProtocol {
                 connections::size,
                 "protocol",
                 name());
-        failures = metrics.counter(
-                "kvorum_listener_handler_failures_total",
-                "Connections closed because a plug-in's handler threw an exception.",
-                "protocol",
-                name());
+        code = new HandlerCode(metrics, name());
     }
 
     @Override
     public void bind() {
-        // The event loops serve all transports, so their threads must not inherit the plug-in's class loader.
-        Thread thread = Thread.currentThread();
-        ClassLoader before = thread.getContextClassLoader();
-        thread.setContextClassLoader(HandlerTransport.class.getClassLoader());
-        try {
-            urls.urls().forEach(this::openSocket);
-        } finally {
-            thread.setContextClassLoader(before);
-        }
+        HandlerCode.runAsServer(() -> urls.urls().forEach(this::openSocket));
     }
 
     private void openSocket(URI url) {
@@ -106,7 +90,6 @@ final class HandlerTransport implements ClientTransport, ClientProtocol {
     @Override
     public void serve(Services served) {
         services = served;
-        callMetrics = new HandlerMetrics(context.runtime(), served);
         gate.open();
     }
 
@@ -127,8 +110,7 @@ final class HandlerTransport implements ClientTransport, ClientProtocol {
 
     @Override
     public void install(Channel channel, Runnable begin) {
-        HandlerConnection connection =
-                new HandlerConnection(channel, context, services, callMetrics, pluginLoader, this::report);
+        HandlerConnection connection = new HandlerConnection(channel, context, services, code, this::report);
         channel.pipeline().addLast(connection);
         // Added before the check, so that a concurrent drain or close cannot miss it.
         connections.add(connection);
@@ -143,7 +125,6 @@ final class HandlerTransport implements ClientTransport, ClientProtocol {
     }
 
     private void report(Throwable failure) {
-        failures.increment();
         LOG.warn("closed a client connection because its {} handler failed", name(), failure);
     }
 

@@ -1,0 +1,67 @@
+package io.kvorum.server.clients;
+
+import com.google.protobuf.MessageLite;
+import io.kvorum.api.Reply;
+import io.kvorum.api.RequestContext;
+import io.kvorum.api.error.ErrorCode;
+import io.kvorum.engine.auth.KnownCaller;
+import io.kvorum.engine.call.Filter;
+import io.kvorum.engine.call.Invocation;
+import io.kvorum.engine.call.KnownContext;
+import io.kvorum.engine.call.Route;
+import io.kvorum.spi.runtime.Clock;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicLong;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** A transport's own identity. As a filter, it tells the operator when that user lacks a permission. */
+final class TransportUser implements Filter {
+    private static final Logger LOG = LoggerFactory.getLogger(TransportUser.class);
+    private static final long WARNING_INTERVAL_NANOS = Duration.ofMinutes(1).toNanos();
+
+    private final String transport;
+    private final Clock clock;
+    private final AtomicLong nextWarning;
+
+    TransportUser(String transport, Clock clock) {
+        this.transport = transport;
+        this.clock = clock;
+        this.nextWarning = new AtomicLong(clock.nanoseconds());
+    }
+
+    static RequestContext identify(String transport, RequestContext call) {
+        return new KnownContext(call, callerOf(transport));
+    }
+
+    /** The name is under the prefix of services, because a new reserved prefix would lock out existing users. */
+    private static KnownCaller callerOf(String transport) {
+        return KnownCaller.ofService("transport/" + transport);
+    }
+
+    @Override
+    public <Q extends MessageLite, A> void apply(Invocation<Q, A> call) {
+        if (call.kind() != Route.Kind.UNARY || KnownCaller.in(call.context()) == null) {
+            call.proceed();
+            return;
+        }
+        Reply<A> reply = call.reply();
+        call.proceed(call.context(), Reply.of(reply::complete, error -> {
+            if (error.is(ErrorCode.PERMISSION_DENIED)) {
+                warn();
+            }
+            reply.fail(error);
+        }));
+    }
+
+    private void warn() {
+        long now = clock.nanoseconds();
+        long due = nextWarning.get();
+        if (now - due >= 0 && nextWarning.compareAndSet(due, now + WARNING_INTERVAL_NANOS)) {
+            LOG.warn(
+                    "the client transport \"{}\" lacks a permission for a request; if its clients should have it, add the user {} with --no-password, and grant it a role",
+                    transport,
+                    callerOf(transport).user());
+        }
+    }
+}

@@ -139,10 +139,7 @@ public final class ClientListener implements AutoCloseable {
                 .bind(loops.bindable(address.address()))
                 .awaitUninterruptibly();
         if (!binding.isSuccess()) {
-            throw new ComponentException(
-                    "cannot listen on " + address.url() + ": " + binding.cause().getMessage()
-                            + "; stop the process that uses the address, or choose another one",
-                    binding.cause());
+            throw bindFailure(address, binding.cause());
         }
         if (!checksStalled) {
             checksStalled = true;
@@ -150,6 +147,13 @@ public final class ClientListener implements AutoCloseable {
             loops.group().next().scheduleAtFixedRate(stalled::look, interval, interval, TimeUnit.MILLISECONDS);
         }
         return binding.channel();
+    }
+
+    static ComponentException bindFailure(ListenAddress address, Throwable cause) {
+        return new ComponentException(
+                "cannot listen on " + address.url() + ": " + cause.getMessage()
+                        + "; stop the process that uses the address, or choose another one",
+                cause);
     }
 
     private ServerBootstrap bootstrap(ListenAddress address, Consumer<Channel> initializer) {

@@ -21,4 +21,10 @@ public final class NettyListenerService implements ListenerService {
             ClientTransportContext context, ListenUrls urls, Function<Connection, ConnectionHandler> handlers) {
         return new HandlerTransport(context, urls, handlers, true);
     }
+
+    @Override
+    public ClientTransport listenForDatagrams(
+            ClientTransportContext context, ListenUrls urls, Function<Connection, ConnectionHandler> handlers) {
+        return new DatagramTransport(context, urls, handlers);
+    }
 }

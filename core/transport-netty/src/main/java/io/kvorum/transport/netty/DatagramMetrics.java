@@ -1,0 +1,59 @@
+package io.kvorum.transport.netty;
+
+import io.kvorum.spi.runtime.Clock;
+import io.kvorum.spi.runtime.Metrics;
+import io.kvorum.spi.runtime.NodeRuntime;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The metrics and the log of one protocol's UDP sockets. Any thread. */
+final class DatagramMetrics {
+    private static final Logger LOG = LoggerFactory.getLogger(DatagramMetrics.class);
+    private static final long WARNING_INTERVAL_NANOS = Duration.ofMinutes(1).toNanos();
+    private static final String DROPPED = "kvorum_listener_datagrams_dropped_total";
+    private static final String DROPPED_HELP =
+            "Requests and responses of a plug-in's protocol that were dropped, by reason.";
+
+    final AtomicInteger inProgress = new AtomicInteger();
+    final Metrics.Counter received;
+    final Metrics.Counter busy;
+    final Metrics.Counter noMemory;
+    final Metrics.Counter unsent;
+
+    private final String protocol;
+    private final Clock clock;
+    private final AtomicLong nextWarning;
+
+    DatagramMetrics(NodeRuntime runtime, String protocol) {
+        this.protocol = protocol;
+        this.clock = runtime.clock();
+        this.nextWarning = new AtomicLong(clock.nanoseconds());
+        Metrics metrics = runtime.metrics();
+        metrics.gauge(
+                "kvorum_listener_datagrams",
+                "Datagrams of a plug-in's protocol that are being handled.",
+                inProgress::get,
+                "protocol",
+                protocol);
+        received = metrics.counter(
+                "kvorum_listener_datagrams_received_total",
+                "Datagrams of a plug-in's protocol that were received.",
+                "protocol",
+                protocol);
+        busy = metrics.counter(DROPPED, DROPPED_HELP, "protocol", protocol, "reason", "busy");
+        noMemory = metrics.counter(DROPPED, DROPPED_HELP, "protocol", protocol, "reason", "memory");
+        unsent = metrics.counter(DROPPED, DROPPED_HELP, "protocol", protocol, "reason", "unsent");
+    }
+
+    /** Logs at most once a minute, because a sender can repeat its datagram at no cost. */
+    void logFailure(Throwable failure) {
+        long now = clock.nanoseconds();
+        long due = nextWarning.get();
+        if (now - due >= 0 && nextWarning.compareAndSet(due, now + WARNING_INTERVAL_NANOS)) {
+            LOG.warn("failed to handle a {} datagram; further failures are not logged for a minute", protocol, failure);
+        }
+    }
+}

@@ -7,25 +7,23 @@ import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.kvorum.api.RequestContext;
-import io.kvorum.api.answer.WatchAnswer;
 import io.kvorum.api.error.ErrorCode;
 import io.kvorum.api.error.KvorumException;
 import io.kvorum.api.error.Retry;
 import io.kvorum.api.error.StatusCode;
 import io.kvorum.api.rpc.Services;
 import io.kvorum.spi.ComponentException;
+import io.kvorum.spi.Experimental;
 import io.kvorum.spi.client.ClientTransportContext;
 import io.kvorum.spi.client.ClientTransportFactory;
 import io.kvorum.spi.config.Config;
 import io.kvorum.tck.BrokenRule;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -44,10 +42,13 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests the rules for client transports (CLI-1 to CLI-13), as clients and services observe them. Extend it, and provide
  * your factory and a client for your protocol. There is no engine: {@link ScriptedServices} send the responses.
  *
+ * <p>The methods from {@link #hasGet} to {@link #valueBytesMax} declare what the protocol can do. A test that needs more is skipped, and
+ * prints its rule and the reason.
+ *
  * <p>An instance serves one test; {@link #factory()} is called once for it.
  */
 @Timeout(value = 10, unit = TimeUnit.MINUTES, threadMode = ThreadMode.SEPARATE_THREAD)
-@ExtendWith(BrokenRule.class)
+@ExtendWith({BrokenRule.class, SkippedRules.class})
 public abstract class ClientTransportContract {
     /** The factory under test. */
     protected abstract ClientTransportFactory factory();
@@ -82,6 +83,39 @@ public abstract class ClientTransportContract {
         return true;
     }
 
+    /** Whether the protocol can write a key. If not, the tests use gets instead, and never call {@link TransportClient#put}. */
+    @Experimental
+    protected boolean hasPut() {
+        return true;
+    }
+
+    /** Whether the protocol has streams. If not, the tests never watch a key. */
+    @Experimental
+    protected boolean hasStreams() {
+        return true;
+    }
+
+    /**
+     * Whether the protocol has connections. If not, as on UDP, a second of silence counts as a refusal, and the call of a client that has
+     * gone must end at the transport's own timeout. The node's clock then stands still until a test needs that timeout.
+     */
+    @Experimental
+    protected boolean hasConnections() {
+        return true;
+    }
+
+    /** The length of the largest value that a request or a response can carry; at least 16. The tests use at most 16 MiB. */
+    @Experimental
+    protected int valueBytesMax() {
+        return LARGE;
+    }
+
+    /** Chooses the URL to test among the transport's {@code boundUrls()}; by default the first. */
+    @Experimental
+    protected String urlUnderTest(List<String> boundUrls) {
+        return boundUrls.get(0);
+    }
+
     /** How long a test waits before it fails. */
     protected int patienceSeconds() {
         return 60;
@@ -100,13 +134,16 @@ public abstract class ClientTransportContract {
     private final BlockingQueue<SampleCall.Pending> held = new LinkedBlockingQueue<>();
     private ClientTransportFactory factory;
     private SampleCall call;
+    private SampleCall putOrGet;
     private Waits waits;
 
     @BeforeEach
     void makeFactory() {
         factory = factory();
+        assertThat(hasGet() || hasPut()).as("the tests need a get or a put").isTrue();
         call = hasGet() ? SampleCall.GET : SampleCall.PUT;
-        waits = new Waits(patienceSeconds());
+        putOrGet = hasPut() ? SampleCall.PUT : SampleCall.GET;
+        waits = new Waits(patienceSeconds(), hasConnections());
     }
 
     @AfterEach
@@ -117,7 +154,7 @@ public abstract class ClientTransportContract {
     }
 
     private ClientNode node(int port) {
-        ClientNode node = new ClientNode(factory, config(factory, port), port, directory);
+        ClientNode node = new ClientNode(factory, config(factory, port), port, directory, !hasConnections());
         nodes.add(node);
         return node;
     }
@@ -133,8 +170,12 @@ public abstract class ClientTransportContract {
         return node;
     }
 
+    private URI url(ClientNode node) {
+        return URI.create(urlUnderTest(node.transport().boundUrls()));
+    }
+
     private TransportClient client(ClientNode node) throws IOException {
-        TransportClient client = connect(node.url());
+        TransportClient client = connect(url(node));
         clients.add(client);
         return client;
     }
@@ -154,19 +195,19 @@ public abstract class ClientTransportContract {
 
     /** The transport is drained first, so that a protocol that says nothing about a failure ends the read too. */
     private void assertNoResponse(ClientNode node, TransportClient client) {
-        assertTimeoutPreemptively(waits.timeout(), () -> node.transport().drain(Duration.ofSeconds(1)));
-        assertThat(catchThrowable(() -> waits.read(client)))
+        waits.drain(node, Duration.ofSeconds(1));
+        assertThat(waits.failure(client))
                 .as("a failed call is not acknowledged")
                 .isInstanceOf(IOException.class);
     }
 
-    /** Each protocol rejects a request in its own way, possibly by closing the connection. */
-    private void assertRefused(TransportClient client, String value) {
-        Throwable refusal = catchThrowable(() -> assertTimeoutPreemptively(waits.timeout(), () -> {
-            client.put("k", value);
-            return client.read();
-        }));
-        assertThat(refusal).isInstanceOfAny(KvorumException.class, IOException.class);
+    /** The plug-in report accepts the skip of a required test only with this prefix. */
+    private static void requires(boolean ability, String reason) {
+        assumeTrue(ability, "not applicable: " + reason);
+    }
+
+    private void requiresStreams() {
+        requires(hasStreams(), "the protocol has no streams");
     }
 
     @Test
@@ -174,16 +215,15 @@ public abstract class ClientTransportContract {
         ClientNode node = serving();
         TransportClient client = client(node);
         if (!hasErrorResponses()) {
-            node.services().onPut((request, reply) -> reply.fail(ErrorCode.NO_LEADER.exception()));
-            client.put("k", "v");
+            node.services().failWith(ErrorCode.NO_LEADER);
+            putOrGet.send(client);
             waits.next(node.services().requests());
             assertNoResponse(node, client);
             return;
         }
         for (ErrorCode code : ErrorCode.values()) {
-            node.services().onPut((request, reply) -> reply.fail(code.exception()));
-            node.services().onRange((request, reply) -> reply.fail(code.exception()));
-            client.put("k", "v");
+            node.services().failWith(code);
+            putOrGet.send(client);
             assertReceivesError(client, code.exception());
             call.send(client);
             assertReceivesError(client, code.exception());
@@ -192,6 +232,7 @@ public abstract class ClientTransportContract {
 
     @Test
     void optional_cli1_aStreamEndsWithItsError() throws Exception {
+        requiresStreams();
         ClientNode node = serving();
         TransportClient client = client(node);
         client.watch("k");
@@ -199,9 +240,7 @@ public abstract class ClientTransportContract {
         if (hasErrorResponses()) {
             assertReceivesError(client, ErrorCode.NO_LEADER.exception());
         } else {
-            assertThat(catchThrowable(() -> waits.read(client)))
-                    .as("the connection closes")
-                    .isInstanceOf(IOException.class);
+            assertThat(waits.failure(client)).as("the connection closes").isInstanceOf(IOException.class);
         }
     }
 
@@ -215,6 +254,7 @@ public abstract class ClientTransportContract {
         context.onCancel(told::countDown);
         assertThat(context.cancelled()).isFalse();
         client.close();
+        node.expireTimeouts();
         assertThat(told.await(patienceSeconds(), TimeUnit.SECONDS))
                 .as("the service is notified of the cancellation")
                 .isTrue();
@@ -244,11 +284,13 @@ public abstract class ClientTransportContract {
 
     @Test
     void optional_cli2_aWatchEndsWithItsClient() throws Exception {
+        requiresStreams();
         ClientNode node = serving();
         TransportClient client = client(node);
         client.watch("k");
         ScriptedWatch watch = waits.nextWatch(node);
         client.close();
+        node.expireTimeouts();
         waits.until(() -> watch.calls().contains("close"), "the end of the stream");
         assertThat(watch.sink().offer(ScriptedWatch.change("k", "v"))).isFalse();
     }
@@ -257,13 +299,16 @@ public abstract class ClientTransportContract {
     void optional_cli2_aDeadlineIsAReadingOfTheNodesClock() throws Exception {
         ClientNode node = serving();
         TransportClient client = client(node);
-        client.put("k", "v");
-        assertThat(waits.next(node.services().contexts()).deadlineNanos()).isEqualTo(RequestContext.NO_DEADLINE);
+        putOrGet.send(client);
+        long withoutTimeout = waits.next(node.services().contexts()).deadlineNanos();
+        if (hasConnections()) {
+            assertThat(withoutTimeout).isEqualTo(RequestContext.NO_DEADLINE);
+        }
         waits.read(client);
         Duration timeout = Duration.ofMinutes(10);
         client.useTimeout(timeout);
         long before = node.clock().nanoseconds();
-        client.put("k", "v");
+        putOrGet.send(client);
         long deadline = waits.next(node.services().contexts()).deadlineNanos();
         long after = node.clock().nanoseconds();
         // The protocol may round.
@@ -280,45 +325,19 @@ public abstract class ClientTransportContract {
             TransportClient client = client(node);
             client.useTimeout(Duration.ofMillis(timeout));
             call.send(client);
-            assertThat(catchThrowable(() -> waits.read(client)))
-                    .isInstanceOfAny(KvorumException.class, IOException.class);
+            waits.assertFails(client);
             context = node.services().contexts().poll();
         }
+        node.expireTimeouts();
         waits.until(context::cancelled, "the cancellation");
     }
 
     @Test
     void optional_cli3_aSlowReaderSlowsNobodyElseAndMissesNothing() throws Exception {
+        requiresStreams();
+        requires(hasConnections(), "without connections, there is no backpressure");
         ClientNode node = serving();
-        TransportClient slow = client(node);
-        slow.watch("k");
-        ScriptedWatch slowWatch = waits.nextWatch(node);
-        String padding = "x".repeat(LARGE / 64);
-        int taken = 0;
-        // After a second without a ready signal, the stream counts as full. If it was only slow, the client just has
-        // less to read later.
-        while (slowWatch.send(ScriptedWatch.change("k", taken + padding), 1)) {
-            taken++;
-            assertThat(taken)
-                    .as("data buffered for a client that does not read")
-                    .isLessThan(4 * 64);
-        }
-        TransportClient fast = client(node);
-        fast.watch("k");
-        ScriptedWatch fastWatch = waits.nextWatch(node);
-        for (int i = 0; i < 20; i++) {
-            fastWatch.send(ScriptedWatch.change("k", "v" + i));
-            assertThat(waits.read(fast)).isEqualTo("v" + i);
-        }
-        assertServed(node);
-        WatchAnswer refused = ScriptedWatch.change("k", "last");
-        CompletableFuture<Boolean> last =
-                CompletableFuture.supplyAsync(() -> waits.send(slowWatch, refused), task -> new Thread(task).start());
-        for (int i = 0; i < taken; i++) {
-            assertThat(waits.read(slow).equals(i + padding)).as("change %d", i).isTrue();
-        }
-        assertThat(waits.read(slow)).isEqualTo("last");
-        assertThat(last.get(patienceSeconds(), TimeUnit.SECONDS)).isTrue();
+        new Backpressure(node, waits, () -> client(node), () -> assertServed(node)).checkSlowReader(valueBytesMax());
     }
 
     @Test
@@ -341,16 +360,16 @@ public abstract class ClientTransportContract {
 
     @Test
     void required_cli5_anAnswerDoesNotWaitForItsReader() throws Exception {
-        assumeTrue(hasGet(), "without a get, no response can fill a connection");
+        requires(hasGet(), "without a get, no response can fill a connection");
         ClientNode node = holding();
         TransportClient client = client(node);
         call.send(client);
         SampleCall.Pending reply = waits.next(held);
-        String large = "x".repeat(LARGE);
+        String large = "x".repeat(Math.min(LARGE, valueBytesMax()));
         assertTimeoutPreemptively(
                 waits.timeout(), () -> reply.complete(large), "the thread that completes the response is blocked");
         assertThat(waits.read(client).equals(large))
-                .as("the response is complete")
+                .as("the response has the whole value of %d bytes", large.length())
                 .isTrue();
     }
 
@@ -359,7 +378,7 @@ public abstract class ClientTransportContract {
         ClientNode node = node(0);
         node.transport().bind();
         TransportClient client = client(node);
-        client.put("k", "v");
+        putOrGet.send(client);
         node.transport().serve(node.services().builder().build());
         assertThat(waits.read(client)).isNotNull();
     }
@@ -384,7 +403,7 @@ public abstract class ClientTransportContract {
 
     @Test
     void required_cli7_anAddressInUseIsNamed() {
-        int port = serving().url().getPort();
+        int port = url(serving()).getPort();
         ClientNode second = node(port);
         assertThatThrownBy(second.transport()::bind)
                 .isInstanceOf(ComponentException.class)
@@ -394,7 +413,7 @@ public abstract class ClientTransportContract {
     @Test
     void required_cli8_drainTakesNoNewCallsAndAnswersThoseUnderWay() throws Exception {
         ClientNode node = holding();
-        URI url = node.url(); // a transport that drains may have no address any more
+        URI url = url(node); // a transport that drains may have no address any more
         TransportClient client = client(node);
         call.send(client);
         SampleCall.Pending reply = waits.next(held);
@@ -411,8 +430,7 @@ public abstract class ClientTransportContract {
     private boolean acceptsCalls(URI url) {
         try (TransportClient client = connect(url)) {
             call.send(client);
-            waits.read(client);
-            return true;
+            return waits.isServed(client);
         } catch (IOException | KvorumException refused) {
             return false;
         }
@@ -424,13 +442,13 @@ public abstract class ClientTransportContract {
         TransportClient client = client(node);
         call.send(client);
         RequestContext context = waits.next(node.services().contexts());
-        assertTimeoutPreemptively(waits.timeout(), () -> node.transport().drain(Duration.ofMillis(100)));
-        assertThat(catchThrowable(() -> waits.read(client))).isInstanceOfAny(KvorumException.class, IOException.class);
-        waits.until(context::cancelled, "the cancellation");
+        waits.drain(node, Duration.ofMillis(100));
+        waits.assertAborted(client, context, waits.next(held));
     }
 
     @Test
     void optional_cli8_drainEndsStreams() throws Exception {
+        requiresStreams();
         ClientNode node = serving();
         TransportClient client = client(node);
         client.watch("k");
@@ -439,7 +457,7 @@ public abstract class ClientTransportContract {
         assertThat(waits.read(client)).isEqualTo("v");
         CompletableFuture<Void> drained =
                 CompletableFuture.runAsync(() -> node.transport().drain(LONG), task -> new Thread(task).start());
-        assertThat(catchThrowable(() -> waits.read(client))).isInstanceOfAny(KvorumException.class, IOException.class);
+        waits.assertFails(client);
         waits.until(() -> watch.calls().contains("close"), "the end of the stream");
         client.close();
         drained.get(patienceSeconds(), TimeUnit.SECONDS);
@@ -453,9 +471,7 @@ public abstract class ClientTransportContract {
         RequestContext context = waits.next(node.services().contexts());
         node.transport().close();
         node.transport().close();
-        assertThat(catchThrowable(() -> waits.read(client))).isInstanceOfAny(KvorumException.class, IOException.class);
-        waits.until(context::cancelled, "the cancellation");
-        waits.next(held).complete("too-late");
+        waits.assertAborted(client, context, waits.next(held));
     }
 
     @Test
@@ -468,7 +484,7 @@ public abstract class ClientTransportContract {
     @Test
     void required_cli10_theServiceLearnsWhereACallComesFrom() throws Exception {
         ClientNode node = serving();
-        client(node).put("k", "v");
+        putOrGet.send(client(node));
         RequestContext context = waits.next(node.services().contexts());
         assertThat(context.peerAddress()).isNotEmpty();
         assertThat(context.token()).isEmpty();
@@ -480,20 +496,24 @@ public abstract class ClientTransportContract {
         ClientNode node = serving();
         TransportClient client = client(node);
         client.useToken("abc.5");
-        client.put("k", "v");
+        putOrGet.send(client);
         assertThat(waits.next(node.services().contexts()).token()).contains("abc.5");
-        client(node).put("k", "v");
+        putOrGet.send(client(node));
         assertThat(waits.next(node.services().contexts()).token()).isEmpty();
     }
 
     @Test
     void required_cli11_aRequestThatIsTooLargeDoesNotReachItsService() throws Exception {
-        ClientNode node = serving();
         int messageBytesMax = ClientNode.REQUEST_BYTES_MAX + ClientTransportContext.MESSAGE_OVERHEAD;
-        assertRefused(client(node), "x".repeat(4 * messageBytesMax));
+        requires(valueBytesMax() > messageBytesMax, "the protocol cannot carry a request above the size limit");
+        ClientNode node = serving();
+        String value = "x".repeat(Math.min(4 * messageBytesMax, valueBytesMax()));
+        // Without a put, only the key can make a request large.
+        waits.assertRefused(
+                client(node), hasPut() ? refused -> refused.put("k", value) : refused -> refused.get(value));
         assertThat(node.services().requests()).isEmpty();
         TransportClient client = client(node);
-        client.put("k", "x".repeat(ClientNode.REQUEST_BYTES_MAX));
+        putOrGet.send(client, "x".repeat(ClientNode.REQUEST_BYTES_MAX));
         assertThat(waits.read(client)).as("a request of the allowed size").isNotNull();
     }
 
@@ -501,12 +521,12 @@ public abstract class ClientTransportContract {
     void required_cli11_aRequestWithoutMemoryDoesNotReachItsService() throws Exception {
         ClientNode node = serving();
         node.memory().takeAnyway(node.memory().bytesMax());
-        String value = "x".repeat(4 * ClientNode.REQUEST_BYTES_MAX);
-        assertRefused(client(node), value);
+        String value = "x".repeat(Math.min(4 * ClientNode.REQUEST_BYTES_MAX, valueBytesMax()));
+        waits.assertRefused(client(node), refused -> putOrGet.send(refused, value));
         assertThat(node.services().requests()).isEmpty();
         node.memory().give(node.memory().bytesMax());
         TransportClient client = client(node);
-        client.put("k", value);
+        putOrGet.send(client, value);
         assertThat(waits.read(client))
                 .as("the response once memory is available again")
                 .isNotNull();
@@ -536,6 +556,7 @@ public abstract class ClientTransportContract {
         RequestContext context = waits.next(node.services().contexts());
         assertThat(context.memory().take(LARGE)).isTrue();
         client.close();
+        node.expireTimeouts();
         waits.until(() -> node.memory().taken() == 0, "the memory of an aborted call to be released");
         waits.next(held).complete("too-late");
         assertThat(context.memory().take(LARGE))
@@ -546,41 +567,9 @@ public abstract class ClientTransportContract {
 
     @Test
     void optional_cli13_aStreamWithoutDemandIsNotRead() throws Exception {
+        requiresStreams();
+        requires(hasConnections(), "without connections, there is no backpressure");
         ClientNode node = serving();
-        TransportClient client = client(node);
-        client.addWatcher("first");
-        ScriptedWatch watch = waits.next(node.services().watches());
-        waits.next(watch.calls());
-        watch.setDemand(0);
-        Optional<InputStream> acknowledgements = client.acknowledgements();
-        acknowledgements.ifPresent(RequestFlood::discard);
-        confirmIf(acknowledgements.isPresent(), watch, 0);
-        RequestFlood flood = RequestFlood.start(client);
-        assertThat(flood.stalls())
-                .as("the client is blocked because the server has stopped reading")
-                .isTrue();
-        assertThat(watch.calls().size()).as("requests passed on without demand").isZero();
-        assertServed(node);
-
-        watch.setDemand(1);
-        assertThat(waits.next(watch.calls())).isEqualTo("CREATE_REQUEST");
-        int rest = flood.stop() - 1;
-        confirmIf(acknowledgements.isPresent(), watch, 1);
-        watch.setDemand(rest);
-        for (int i = 0; i < rest; i++) {
-            assertThat(waits.next(watch.calls()))
-                    .as("request %d after the pause", i)
-                    .isEqualTo("CREATE_REQUEST");
-            confirmIf(acknowledgements.isPresent(), watch, i + 2L);
-        }
-        assertThat(watch.unwantedRequests())
-                .as("requests passed on without demand")
-                .isZero();
-    }
-
-    private static void confirmIf(boolean clientReads, ScriptedWatch watch, long watchId) throws InterruptedException {
-        if (clientReads) {
-            watch.send(WatchAnswer.created(ScriptedServices.HEADER, watchId));
-        }
+        new Backpressure(node, waits, () -> client(node), () -> assertServed(node)).checkStreamWithoutDemand();
     }
 }

@@ -6,11 +6,11 @@ import io.kvorum.api.answer.PutAnswer;
 import java.io.IOException;
 import java.util.function.Consumer;
 
-/** The unary call of the tests for which any call will do: a get, or a put if the protocol has no get. */
+/** The unary call of the tests for which any call will do: a get or a put, whichever the protocol has. */
 enum SampleCall {
     GET {
         @Override
-        void send(TransportClient client) throws IOException {
+        void send(TransportClient client, String value) throws IOException {
             client.get("k");
         }
 
@@ -27,8 +27,8 @@ enum SampleCall {
     },
     PUT {
         @Override
-        void send(TransportClient client) throws IOException {
-            client.put("k", "v");
+        void send(TransportClient client, String value) throws IOException {
+            client.put("k", value);
         }
 
         @Override
@@ -49,7 +49,12 @@ enum SampleCall {
         void complete(String value);
     }
 
-    abstract void send(TransportClient client) throws IOException;
+    void send(TransportClient client) throws IOException {
+        send(client, "v");
+    }
+
+    /** Only a put carries the value. */
+    abstract void send(TransportClient client, String value) throws IOException;
 
     abstract void onArrival(ScriptedServices services, Consumer<Pending> script);
 

@@ -17,6 +17,7 @@ import io.kvorum.api.answer.RangeStreamAnswer;
 import io.kvorum.api.answer.Rows;
 import io.kvorum.api.answer.TxnAnswer;
 import io.kvorum.api.answer.WatchAnswer;
+import io.kvorum.api.error.ErrorCode;
 import io.kvorum.api.etcdserverpb.CompactionRequest;
 import io.kvorum.api.etcdserverpb.CompactionResponse;
 import io.kvorum.api.etcdserverpb.DeleteRangeRequest;
@@ -85,6 +86,12 @@ public final class ScriptedServices implements Kv {
 
     public void onRange(BiConsumer<RangeRequest, Reply<RangeAnswer>> script) {
         rangeScript = script;
+    }
+
+    /** Fails every put and get from now on. */
+    void failWith(ErrorCode code) {
+        onPut((request, reply) -> reply.fail(code.exception()));
+        onRange((request, reply) -> reply.fail(code.exception()));
     }
 
     public void onRangeStream(BiConsumer<RangeRequest, Sink<RangeStreamAnswer>> script) {

@@ -8,7 +8,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Assumptions;
 
 /**
- * A client of the transport under test, with its own connection. The transport's author implements it for
+ * A client of the transport under test, with its own connection or UDP socket. The transport's author implements it for
  * {@link ClientTransportContract}. It speaks the protocol and makes no assertions.
  *
  * <p>All methods may block, and need no timeout. One thread at a time calls them, except for {@link #close}, which also
@@ -16,7 +16,10 @@ import org.junit.jupiter.api.Assumptions;
  * skipped.
  */
 public interface TransportClient extends AutoCloseable {
-    /** Sends a put without waiting for the response. The key and the value contain no spaces or line breaks. */
+    /**
+     * Sends a put without waiting for the response. The key and the value contain no spaces or line breaks. Never called if
+     * {@link ClientTransportContract#hasPut} is false.
+     */
     void put(String key, String value) throws IOException;
 
     /** Sends a get of one key without waiting for the response. Never called if {@link ClientTransportContract#hasGet} is false. */

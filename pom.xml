@@ -206,6 +206,7 @@
     <jmh.version>1.37</jmh.version>
     <lincheck.version>3.7</lincheck.version>
     <lincheck-kotlin.version>2.2.0</lincheck-kotlin.version>
+    <dnsjava.version>3.7.1</dnsjava.version>
     <jedis.version>8.0.2</jedis.version>
     <jetcd.version>0.8.7</jetcd.version>
     <jetcd-test.version>0.8.6</jetcd-test.version>
@@ -837,6 +838,11 @@
         <groupId>org.jetbrains.lincheck</groupId>
         <artifactId>lincheck</artifactId>
         <version>${lincheck.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dnsjava</groupId>
+        <artifactId>dnsjava</artifactId>
+        <version>${dnsjava.version}</version>
       </dependency>
       <dependency>
         <groupId>redis.clients</groupId>

@@ -247,6 +247,12 @@
       <artifactId>jedis</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- For the example transport for DNS -->
+    <dependency>
+      <groupId>dnsjava</groupId>
+      <artifactId>dnsjava</artifactId>
+      <scope>test</scope>
+    </dependency>
     <!-- For the example storage on SQLite -->
     <dependency>
       <groupId>org.xerial</groupId>

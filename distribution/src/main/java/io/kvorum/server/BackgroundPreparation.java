@@ -24,7 +24,7 @@ import org.slf4j.event.Level;
  * when client load is low, runs at the lowest priority, and stops with the server.
  *
  * <p>It is skipped where it would be useless or harmful: as process 1 of a container, whose files are discarded with it; when memory is
- * low; and when the distribution's directory is not writable.
+ * low; and when the distribution's directory is not writable. The launcher itself refuses if this member's memory limit is too tight.
  */
 final class BackgroundPreparation {
     private static final Logger LOG = LoggerFactory.getLogger(BackgroundPreparation.class);
@@ -34,6 +34,9 @@ final class BackgroundPreparation {
 
     /** A smaller maximum heap suggests that memory is short; the preparing JVM briefly needs half a gigabyte. */
     private static final long REQUIRED_HEAP_BYTES = 768L << 20;
+
+    /** The launcher's exit status if the training would endanger a member under a memory limit. */
+    private static final int STATUS_MEMORY_LIMIT = 75;
 
     private static final long DISK_BYTES_FREE = 1L << 30;
     private static final long PAUSE_MILLISECONDS = 1_000;
@@ -111,7 +114,14 @@ final class BackgroundPreparation {
         int status = process.waitFor();
         LogFields.at(LOG, Level.INFO)
                 .addKeyValue("status", status)
-                .log(status == 0 ? "prepared fast startup" : "failed to prepare fast startup");
+                .log(
+                        switch (status) {
+                            case 0 -> "prepared fast startup";
+                            case STATUS_MEMORY_LIMIT ->
+                                "skipped preparing fast startup, because the memory limit leaves less than 2 GiB;"
+                                        + " run kvorum prepare outside that limit, or while the member is stopped";
+                            default -> "failed to prepare fast startup";
+                        });
     }
 
     /** Also stops the descendants, because the launcher's JVM would outlive the launcher. */

@@ -116,7 +116,8 @@ public final class PartSettings {
             Duration.ofMinutes(1),
             "Uptime after which the server runs kvorum prepare in the background to speed up later"
                     + " startups, unless that has been done; 0s disables it. Skipped if the heap is below 768 MiB,"
-                    + " lib/ is read-only or has less than 1 GiB free, or the server is PID 1.");
+                    + " lib/ is read-only or has less than 1 GiB free, a memory limit leaves less than 2 GiB free,"
+                    + " or the server is PID 1.");
 
     private PartSettings() {}
 

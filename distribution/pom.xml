@@ -505,9 +505,59 @@
         <image.base.arm64>${image.base}</image.base.arm64>
         <!-- A directory whose content becomes the image's plug-ins -->
         <image.plugins>${project.basedir}/src/main/plugins</image.plugins>
+        <!-- The startup caches: build, none, or a directory to take them from, such as target/image/caches of another build -->
+        <image.caches>build</image.caches>
+        <image.work>${project.build.directory}/image</image.work>
       </properties>
       <build>
         <plugins>
+          <!-- Runs after Jib has fetched the bases and the distribution is assembled, and before Jib builds the images -->
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>image-files</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>run</goal>
+                </goals>
+                <configuration>
+                  <target>
+                    <!-- Jib detects changes by modification times, which are fixed here, so it would reuse the layers of an earlier build -->
+                    <delete dir="${project.build.directory}/jib-cache"/>
+                    <delete dir="${image.work}"/>
+                    <mkdir dir="${image.work}/root/var/lib/etcd"/>
+                    <mkdir dir="${image.work}/root/etcd-data"/>
+                    <concat destfile="${image.work}/root/opt/kvorum/conf/jvm.options" binary="true">
+                      <file file="${project.basedir}/src/main/conf/jvm.options"/>
+                      <file file="${project.basedir}/src/main/image/jvm.options"/>
+                    </concat>
+                    <macrodef name="caches">
+                      <attribute name="architecture"/>
+                      <sequential>
+                        <mkdir dir="${image.work}/caches/@{architecture}"/>
+                        <exec osfamily="unix" executable="sh" failonerror="true" logError="true">
+                          <arg file="${project.basedir}/src/main/image/build-caches"/>
+                          <arg value="${image.caches}"/>
+                          <arg value="@{architecture}"/>
+                          <arg file="${project.build.directory}/image-base-@{architecture}.tar"/>
+                          <arg file="${project.build.directory}/kvorum-${project.version}"/>
+                          <arg file="${image.work}/root/opt/kvorum/conf/jvm.options"/>
+                          <arg file="${image.work}/caches/@{architecture}"/>
+                        </exec>
+                        <exec osfamily="windows" executable="cmd">
+                          <arg line="/c echo The @{architecture} image gets no startup caches on Windows. See docs/packages.md."/>
+                        </exec>
+                      </sequential>
+                    </macrodef>
+                    <caches architecture="amd64"/>
+                    <caches architecture="arm64"/>
+                  </target>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
           <!-- "mvn jib:build" pushes one image for both architectures; the build makes a file of each -->
           <plugin>
             <groupId>com.google.cloud.tools</groupId>
@@ -535,6 +585,7 @@
                     <from>${project.build.directory}/kvorum-${project.version}</from>
                     <into>/opt/kvorum</into>
                     <excludes>
+                      <exclude>conf/jvm.options</exclude>
                       <exclude>lib/prepared*</exclude>
                       <exclude>lib/prepared*/**</exclude>
                     </excludes>
@@ -546,28 +597,26 @@
                   <path>
                     <from>${project.basedir}/src/main/image/root</from>
                   </path>
+                  <path>
+                    <from>${image.work}/root</from>
+                  </path>
                 </paths>
                 <permissions>
                   <permission>
-                    <file>/opt/kvorum/bin/*</file>
+                    <file>/{opt/kvorum,usr/local}/bin/*</file>
                     <mode>755</mode>
                   </permission>
-                  <!-- An engine gives a new volume the mode and the owner of this directory. Jib knows no owner but root -->
+                  <!-- An engine gives a new volume the mode and the owner of its mount point. Jib knows no owner but root -->
                   <permission>
-                    <file>/var/lib/kvorum</file>
+                    <file>/{var/lib/kvorum,var/lib/etcd,etcd-data}</file>
                     <mode>777</mode>
                   </permission>
                 </permissions>
               </extraDirectories>
               <container>
                 <entrypoint>
-                  <arg>/opt/kvorum/bin/kvorum</arg>
+                  <arg>/usr/local/bin/kvorum-entrypoint</arg>
                 </entrypoint>
-                <args>
-                  <arg>--data-dir=/var/lib/kvorum/data</arg>
-                  <arg>--listen-client-urls=http://0.0.0.0:2379</arg>
-                  <arg>--advertise-client-urls=http://localhost:2379</arg>
-                </args>
                 <user>10001:10001</user>
                 <workingDirectory>/var/lib/kvorum</workingDirectory>
                 <volumes>
@@ -600,12 +649,61 @@
                         <glob>/opt/kvorum/lib/kvorum-*</glob>
                         <toLayer>kvorum</toLayer>
                       </filter>
+                      <filter>
+                        <glob>/opt/kvorum/lib/prepared**</glob>
+                        <toLayer>caches</toLayer>
+                      </filter>
                     </filters>
                   </configuration>
                 </pluginExtension>
               </pluginExtensions>
             </configuration>
             <executions>
+              <!-- The bases alone, in which the caches are built -->
+              <execution>
+                <id>base-amd64</id>
+                <phase>prepare-package</phase>
+                <goals>
+                  <goal>buildTar</goal>
+                </goals>
+                <configuration>
+                  <from combine.self="override">
+                    <image>${image.base.amd64}</image>
+                    <platforms>
+                      <platform>
+                        <architecture>amd64</architecture>
+                        <os>linux</os>
+                      </platform>
+                    </platforms>
+                  </from>
+                  <extraDirectories combine.self="override"/>
+                  <outputPaths>
+                    <tar>${project.build.directory}/image-base-amd64.tar</tar>
+                  </outputPaths>
+                </configuration>
+              </execution>
+              <execution>
+                <id>base-arm64</id>
+                <phase>prepare-package</phase>
+                <goals>
+                  <goal>buildTar</goal>
+                </goals>
+                <configuration>
+                  <from combine.self="override">
+                    <image>${image.base.arm64}</image>
+                    <platforms>
+                      <platform>
+                        <architecture>arm64</architecture>
+                        <os>linux</os>
+                      </platform>
+                    </platforms>
+                  </from>
+                  <extraDirectories combine.self="override"/>
+                  <outputPaths>
+                    <tar>${project.build.directory}/image-base-arm64.tar</tar>
+                  </outputPaths>
+                </configuration>
+              </execution>
               <execution>
                 <id>amd64</id>
                 <phase>package</phase>
@@ -622,6 +720,14 @@
                       </platform>
                     </platforms>
                   </from>
+                  <extraDirectories>
+                    <paths combine.children="append">
+                      <path>
+                        <from>${image.work}/caches/amd64</from>
+                        <into>/opt/kvorum/lib</into>
+                      </path>
+                    </paths>
+                  </extraDirectories>
                   <outputPaths>
                     <tar>${project.build.directory}/kvorum-image-${project.version}-amd64.tar</tar>
                   </outputPaths>
@@ -643,9 +749,35 @@
                       </platform>
                     </platforms>
                   </from>
+                  <extraDirectories>
+                    <paths combine.children="append">
+                      <path>
+                        <from>${image.work}/caches/arm64</from>
+                        <into>/opt/kvorum/lib</into>
+                      </path>
+                    </paths>
+                  </extraDirectories>
                   <outputPaths>
                     <tar>${project.build.directory}/kvorum-image-${project.version}-arm64.tar</tar>
                   </outputPaths>
+                </configuration>
+              </execution>
+              <!-- Jib gives every platform of a pushed image the same files -->
+              <execution>
+                <id>default-cli</id>
+                <configuration>
+                  <extraDirectories>
+                    <paths combine.children="append">
+                      <path>
+                        <from>${image.work}/caches/arm64</from>
+                        <into>/opt/kvorum/lib</into>
+                      </path>
+                      <path>
+                        <from>${image.work}/caches/amd64</from>
+                        <into>/opt/kvorum/lib</into>
+                      </path>
+                    </paths>
+                  </extraDirectories>
                 </configuration>
               </execution>
             </executions>

@@ -2,111 +2,269 @@ package io.kvorum.e2e.packages;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kvorum.e2e.Programs;
+import io.kvorum.server.process.PackagedServer;
+import io.kvorum.testing.Await;
 import io.kvorum.testing.ChildProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The container images, which profile {@code image} makes. */
+/** The container images, which profile {@code image} builds: their files, commands, processes and startup caches. */
 @OnRequest
 final class ImageIT {
-    private static final Duration LIMIT = Duration.ofMinutes(3);
+    private static final String SERVER = "/opt/kvorum/bin/kvorum";
+    private static final String LOG_CLASSES = "-Xlog:class+load";
+    private static final long GIBIBYTE = 1L << 30;
 
-    /** Starts the server as the image does, asks for its health until it answers, and uses it. */
-    private static final String SESSION =
-            "\"$@\" & until kvorumctl endpoint health; do :; done; kvorumctl put from inside";
+    private static Image image;
 
     @TempDir
     Path directory;
 
+    private PodNetwork network;
+
+    @BeforeAll
+    static void unpack(@TempDir Path unpacked) throws IOException {
+        image = Image.unpack("amd64", unpacked);
+    }
+
+    @AfterEach
+    void killContainers() {
+        if (network != null) {
+            network.close();
+        }
+    }
+
+    private Container container() throws IOException {
+        network = new PodNetwork(directory);
+        return new Container("member", image, network, directory);
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"amd64", "arm64"})
     void anImageRunsTheArchiveWithoutRights(String architecture) throws IOException {
-        Tree image = unpack(Packages.file("kvorum-image-*-" + architecture + ".tar"));
-        assertThat(image.text("architecture")).isEqualTo(architecture);
-        assertThat(image.text("config", "User")).isEqualTo("10001:10001");
-        assertThat(image.texts("config", "Entrypoint")).containsExactly("/opt/kvorum/bin/kvorum");
-        assertThat(image.at("config", "Volumes").root()).isEqualTo(Map.of("/var/lib/kvorum", Map.of()));
-        Path files = directory.resolve("files");
-        assertThat(files.resolve("opt/kvorum/bin/kvorum")).isExecutable();
-        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(files.resolve("var/lib/kvorum"))))
-                .isEqualTo("rwxrwxrwx");
-        assertThat(files.resolve("opt/kvorum/lib")).isDirectoryContaining("glob:**/kvorum-engine-*.jar");
-        assertThat(files.resolve("opt/kvorum/conf/jvm.options")).isNotEmptyFile();
-        assertThat(files.resolve("app")).doesNotExist();
+        Image built = architecture.equals("amd64") ? image : Image.unpack(architecture, directory);
+        Tree configuration = built.configuration();
+        assertThat(configuration.text("architecture")).isEqualTo(architecture);
+        assertThat(configuration.text("config", "User")).isEqualTo("10001:10001");
+        assertThat(configuration.at("config", "Volumes").root()).isEqualTo(Map.of("/var/lib/kvorum", Map.of()));
+        assertThat(built.words("Entrypoint")).containsExactly("/usr/local/bin/kvorum-entrypoint");
+        assertThat(built.file(SERVER)).isExecutable();
+        for (String volume : List.of("/var/lib/kvorum", "/var/lib/etcd", "/etcd-data")) {
+            assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(built.file(volume))))
+                    .isEqualTo("rwxrwxrwx");
+        }
+        assertThat(built.file("/opt/kvorum/lib")).isDirectoryContaining("glob:**/kvorum-engine-*.jar");
+        assertThat(built.file("/opt/kvorum/conf/jvm.options"))
+                .content()
+                .startsWith(Files.readString(PackagedServer.HOME.resolve("conf/jvm.options")));
+        assertThat(built.file("/app")).doesNotExist();
     }
 
-    /** The user is one that OpenShift could assign. */
     @Test
-    void itServesOnAFileSystemThatCannotBeWritten() throws IOException {
-        assertServesReadOnly("1000680000", "0");
+    void theContainerfileConfiguresContainersAsTheBuildDoes() throws IOException {
+        Tree configuration = image.configuration().at("config");
+        assertThat(Files.readAllLines(Path.of("../distribution/Containerfile")))
+                .contains("ARG VERSION=" + PackagedServer.VERSION)
+                .endsWith(
+                        "USER " + configuration.text("User"),
+                        "WORKDIR " + configuration.text("WorkingDir"),
+                        "VOLUME " + String.join(" ", configuration.keys("Volumes")),
+                        "EXPOSE "
+                                + String.join(" ", configuration.keys("ExposedPorts"))
+                                        .replace("/tcp", ""),
+                        "ENTRYPOINT [\"" + configuration.text("Entrypoint", 0) + "\"]");
+    }
+
+    /** An orphan becomes a child of process 1 before the command that detached it has exited, and stays one as a zombie. */
+    @Test
+    void theHealthCheckAndTheToolsLeaveNoProcessBehind() throws IOException {
+        Container member = container().run().awaitServing();
+        List<String> check = image.configuration().texts("config", "Healthcheck", "Test");
+
+        assertThat(check).containsExactly("CMD", "/opt/kvorum/bin/kvorumctl", "endpoint", "health");
+        assertThat(member.exec(check.stream().skip(1).toArray(String[]::new))).contains("is healthy");
+        assertThat(member.exec("kvorumctl", "put", "from", "inside")).isEqualTo("OK\n");
+        member.exec("kvorumutl", "version");
+        member.exec("kvorum", "--version");
+
+        assertThat(member.processOne().info().command().orElseThrow()).endsWith("/java");
+        assertThat(member.processOne().children()).isEmpty();
+        assertThat(Path.of("/proc/" + member.processOne().pid() + "/maps"))
+                .content()
+                .contains("/opt/kvorum/lib/prepared/");
+        member.stop();
+        assertThat(member.host("/var/lib/kvorum").resolve("data/member")).isDirectory();
     }
 
     @Tag("deep")
     @Test
-    void itAlsoServesThereAsItsOwnUser() throws IOException {
-        assertServesReadOnly("10001", "10001");
+    void itAlsoServesAsItsOwnUser() throws IOException {
+        Container member = container().user("10001").run().awaitServing();
+
+        assertThat(member.exec("kvorumctl", "put", "from", "inside")).isEqualTo("OK\n");
     }
 
-    private void assertServesReadOnly(String user, String group) throws IOException {
-        Path bubblewrap = Programs.require("bwrap");
-        Tree image = unpack(Packages.file("kvorum-image-*-amd64.tar"));
-        List<String> command = new ArrayList<>(List.of(bubblewrap.toString(), "--ro-bind", "files", "/"));
-        command.addAll(List.of("--proc", "/proc", "--dev", "/dev", "--bind", "volume", "/var/lib/kvorum"));
-        command.addAll(List.of("--unshare-all", "--die-with-parent", "--cap-drop", "ALL", "--clearenv"));
-        command.addAll(List.of("--uid", user, "--gid", group, "--chdir", image.text("config", "WorkingDir")));
-        for (String variable : image.texts("config", "Env")) {
-            int end = variable.indexOf('=');
-            command.addAll(List.of("--setenv", variable.substring(0, end), variable.substring(end + 1)));
-        }
-        command.addAll(List.of("sh", "-c", SESSION, "sh"));
-        command.addAll(image.texts("config", "Entrypoint"));
-        command.addAll(image.texts("config", "Cmd"));
-        Files.createDirectory(directory.resolve("volume"));
-        try (ChildProcess container =
-                ChildProcess.start(command, directory, directory.resolve("container.log"), Map.of())) {
-            assertThat(container.endsWithin(LIMIT)).as(container.log()).isTrue();
-            assertThat(container.log()).contains("is healthy", "\nOK\n");
-        }
-        assertThat(directory.resolve("volume/data/member")).isDirectory();
-        assertThat(image.texts("config", "Healthcheck", "Test"))
-                .as("what asked for its health above")
-                .containsExactly("CMD", "/opt/kvorum/bin/kvorumctl", "endpoint", "health");
+    @Test
+    void aComposeCommandNamesTheProgram() throws IOException {
+        Container command = container();
+
+        assertThat(command.run("etcd", "--version").output()).startsWith("etcd Version: ");
+        assertThat(command.run("etcdctl", "version").output()).startsWith("etcdctl version: ");
+        assertThat(command.run("/usr/local/bin/etcdutl", "version").output()).startsWith("etcdutl version: ");
+        assertThat(command.run("restore", "--help").output()).contains("kvorum restore");
     }
 
-    /** Its configuration; its files are in {@code files} then. */
-    private Tree unpack(Path image) throws IOException {
-        run("tar", "--extract", "--file=" + image);
-        Tree manifest = Tree.read(directory.resolve("manifest.json")).at(0);
-        Files.createDirectory(directory.resolve("files"));
-        for (String layer : manifest.texts("Layers")) {
-            run(
-                    "tar",
-                    "--extract",
-                    "--gzip",
-                    "--no-same-owner",
-                    "--same-permissions",
-                    "--file=" + layer,
-                    "--directory=files");
-        }
-        return Tree.read(directory.resolve(manifest.text("Config")));
+    @Test
+    void withoutACommandTheDefaultsYieldToVariablesAndToEtcdsVolume() throws IOException {
+        Container command = container();
+        Path launcher = Files.writeString(directory.resolve("launcher"), "#!/bin/sh\necho \"$PWD\" \"$@\"\n");
+        assertThat(launcher.toFile().setExecutable(true, false)).isTrue();
+        command.mount(launcher, "/opt/kvorum/bin/kvorum");
+        String etcd = "/var/lib/etcd";
+        String listen = " --listen-client-urls=http://0.0.0.0:2379";
+        String data = " --data-dir=/var/lib/kvorum/data";
+
+        assertThat(command.run().output())
+                .isEqualTo("/var/lib/kvorum" + data + listen + " --advertise-client-urls=http://localhost:2379\n");
+
+        command.variables("ETCD_ADVERTISE_CLIENT_URLS=http://etcd:2379").volume(etcd);
+        assertThat(command.run().output()).isEqualTo(etcd + listen + "\n");
+
+        Files.writeString(command.host(etcd).resolve("etcd.yml"), "listen-client-urls: http://[::]:2379\n");
+        command.variables("ETCD_CONFIG_FILE=" + etcd + "/etcd.yml", "ETCD_DATA_DIR=/etcd-data");
+        assertThat(command.run().output()).isEqualTo("/var/lib/kvorum\n");
+
+        Files.createDirectories(command.host("/var/lib/kvorum").resolve("data/member"));
+        assertThat(command.run().output()).as("existing data stays in use").isEqualTo("/var/lib/kvorum" + data + "\n");
     }
 
-    private void run(String... command) {
-        try (ChildProcess process =
-                ChildProcess.start(List.of(command), directory, directory.resolve("tar.log"), Map.of())) {
-            assertThat(process.exitStatus()).as(process.log()).isZero();
-        }
+    /** {@code MaxRAM} stands for a memory limit, or for the memory of a machine that sets none. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "-XX:MaxRAM=256m -XX:ActiveProcessorCount=1",
+                "-XX:MaxRAM=4g -XX:+UseG1GC",
+                "-XX:MaxRAM=1g -XX:+UseParallelGC",
+                "-XX:MaxRAM=512g -XX:ActiveProcessorCount=64"
+            })
+    void theServerUsesItsCacheWithAnyMemoryAndTheUsualCollectors(String options) throws IOException {
+        Container command = container().variables("KVORUM_JAVA_OPTS=" + LOG_CLASSES + " " + options);
+
+        assertThat(linesWith(" io.kvorum.server.Main ", command.run("--version")))
+                .singleElement()
+                .asString()
+                .endsWith("source: shared objects file");
+    }
+
+    /** Machine code in the cache would crash on a CPU with fewer features than the builder's. */
+    @Test
+    void theServersCacheHasNoMachineCode() throws IOException {
+        Container command = container().variables("KVORUM_JAVA_OPTS=-Xlog:aot");
+
+        assertThat(linesWith("Mapped static", command.run("--version")))
+                .anyMatch(region -> region.endsWith("(ReadOnly)"))
+                .noneMatch(region -> region.endsWith("(Code)"));
+    }
+
+    @Tag("deep")
+    @ParameterizedTest
+    @ValueSource(strings = {"-XX:+UseZGC", "-Xmx40g"})
+    void theServerStartsWithOptionsThatItsCacheDoesNotMatch(String options) throws IOException {
+        Container command = container().variables("KVORUM_JAVA_OPTS=" + options);
+
+        assertThat(command.run("--version").output()).contains("etcd Version: ");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "/opt/kvorum/bin/kvorumctl, ctl",
+        "/usr/local/bin/etcdctl, ctl",
+        "/opt/kvorum/bin/kvorumutl, utl",
+        "/usr/local/bin/etcdutl, utl"
+    })
+    void theToolsUseTheirCaches(String program, String tool) throws IOException {
+        Container command =
+                container().variables("KVORUMCTL_JAVA_OPTS=" + LOG_CLASSES, "KVORUMUTL_JAVA_OPTS=" + LOG_CLASSES);
+
+        assertThat(linesWith(" io.kvorum." + tool + ".", command.start(List.of(program, "version"))))
+                .anyMatch(line -> line.endsWith("source: shared objects file (top)"));
+    }
+
+    private static List<String> linesWith(String text, Container command) {
+        return command.output().lines().filter(line -> line.contains(text)).toList();
+    }
+
+    /** The member could build a cache: it has none, may write one, has a large heap, and is not process 1. */
+    @Test
+    void noCacheIsBuiltBesideAMemberUnderATightMemoryLimit() throws IOException {
+        Container member = container().user("0").writableRoot();
+        Path cache = member.volume("/opt/kvorum/lib/prepared");
+        Path toolCache = member.volume("/opt/kvorum/lib/prepared-ctl");
+        Path groups = Files.createDirectories(member.volume("/sys").resolve("fs/cgroup"));
+        limitMemory(groups, 3 * GIBIBYTE, 2 * GIBIBYTE);
+        member.variables("KVORUM_JAVA_OPTS=-Xmx1g -XX:TieredStopAtLevel=1", "KVORUM_PREPARE_AFTER=1ms")
+                .start(List.of("sh", "-c", SERVER + "; exit"))
+                .awaitServing();
+
+        Await.until(
+                Duration.ofMinutes(3),
+                member::log,
+                () -> member.log().contains("skipped preparing")
+                        || cache.toFile().list().length > 0);
+        assertThat(cache).isEmptyDirectory();
+        ChildProcess refused = member.tryExec(SERVER, "prepare");
+        assertThat(refused.exitStatus()).isEqualTo(75);
+        assertThat(refused.log()).contains("a member runs under the same memory limit");
+
+        // This user gets as far as writing the cache, which saves the time of a training.
+        limitMemory(groups, 3 * GIBIBYTE, GIBIBYTE / 2);
+        ChildProcess permitted = member.user("10001").tryExec(SERVER, "prepare");
+        assertThat(permitted.exitStatus()).isOne();
+        assertThat(permitted.log()).contains("cannot write to");
+
+        limitMemory(groups, Long.MAX_VALUE, 0);
+        member.user("0").exec("kvorumctl", "version");
+        assertThat(toolCache)
+                .as("a tool detaches nothing in a container, even without a limit")
+                .isEmptyDirectory();
+    }
+
+    /** The tool takes its lock in the cache's directory before it detaches a process. */
+    @ParameterizedTest
+    @ValueSource(strings = {"ctl", "utl"})
+    void aToolBuildsNoCacheInTheBackgroundUnderAMemoryLimit(String tool) throws IOException {
+        Container command = container().user("0").withoutProcessNamespace();
+        Path cache = command.volume("/opt/kvorum/lib/prepared-" + tool);
+        limitMemory(Files.createDirectories(command.volume("/sys").resolve("fs/cgroup")), GIBIBYTE, 0);
+
+        command.start(List.of("kvorum" + tool, "version")).output();
+
+        assertThat(cache).isEmptyDirectory();
+    }
+
+    /** Writes a container's control group with all its processes, in the layout of the version that limits memory on this machine. */
+    private static void limitMemory(Path groups, long limit, long used) throws IOException {
+        boolean isVersion1 = Files.readString(Path.of("/proc/self/cgroup")).contains(":memory:");
+        Path group = Files.createDirectories(isVersion1 ? groups.resolve("memory") : groups);
+        Files.writeString(group.resolve(isVersion1 ? "memory.limit_in_bytes" : "memory.max"), limit + "\n");
+        Files.writeString(group.resolve("memory.stat"), (isVersion1 ? "total_rss " : "anon ") + used + "\n");
+        Files.writeString(
+                group.resolve("cgroup.procs"),
+                IntStream.range(1, 100).mapToObj(pid -> pid + "\n").collect(Collectors.joining()));
     }
 }

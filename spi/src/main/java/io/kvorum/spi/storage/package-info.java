@@ -23,6 +23,9 @@
  * <tr><td>STO-13</td><td>Loading an image passes all its rows to the reader and does not change the current content.
  * The subsequent install replaces the content with the image and the reader's batch, atomically and durably.</td></tr>
  * <tr><td>STO-14</td><td>A damaged or truncated image is rejected, and the receiving storage stays usable and unchanged.</td></tr>
+ * <tr><td>STO-15</td><td>Reads, writes and {@code close} release what they have acquired. A cursor, snapshot, image or load does so when it is closed, however it was used.</td></tr>
+ * <tr><td>STO-16</td><td>{@code stats}, {@code heapBytes} and {@code approximateBytes} follow the rows: after writes, deletions, an install and a restart.</td></tr>
+ * <tr><td>STO-17</td><td>A key or value that a read has returned never changes.</td></tr>
  * </table>
  *
  * <p>STO-3 is weak on purpose. Readers above look only at rows that were published after {@code apply} had returned, so

@@ -17,6 +17,7 @@
  * <tr><td>WAL-10</td><td>A record up to the declared limit is taken whole; a larger one is refused whole.</td></tr>
  * <tr><td>WAL-11</td><td>Payloads are parts of larger arrays: what {@link io.kvorum.spi.Bytes} does not include is
  * somebody else's.</td></tr>
+ * <tr><td>WAL-12</td><td>Reads, writes and {@code close} release what they have acquired, however they end.</td></tr>
  * </table>
  */
 package io.kvorum.spi.wal;

@@ -1,5 +1,6 @@
 package io.kvorum.tck;
 
+import io.kvorum.spi.Experimental;
 import io.kvorum.spi.runtime.NodeRuntime;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
@@ -31,6 +32,18 @@ public final class Await {
             }
             LockSupport.parkNanos(PAUSE_NANOS);
         }
+    }
+
+    /** Whether a condition holds now, or within about 10 s. It counts its attempts, so a busy machine gets more time. */
+    @Experimental
+    public static boolean holdsSoon(BooleanSupplier condition) {
+        for (int attempt = 0; attempt < 50; attempt++) {
+            if (condition.getAsBoolean()) {
+                return true;
+            }
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(8L * attempt));
+        }
+        return false;
     }
 
     /** The stage's result; a failure is thrown as it is. */

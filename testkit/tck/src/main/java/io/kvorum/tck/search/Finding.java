@@ -6,11 +6,11 @@ import java.io.StringWriter;
 
 /** A violated rule. It holds texts, because it may come from another process, and a plug-in's exception need not be serializable. */
 record Finding(String rule, String message, String stackTrace, boolean hung) implements Serializable {
-    static Finding of(String rule, Throwable failure) {
+    static Finding of(String rule, Throwable failure, boolean hung) {
         StringWriter trace = new StringWriter();
         failure.printStackTrace(new PrintWriter(trace));
         String message = failure instanceof AssertionError ? String.valueOf(failure.getMessage()) : failure.toString();
-        return new Finding(rule, message, trace.toString(), failure instanceof Probe.Hang);
+        return new Finding(rule, message, trace.toString(), hung);
     }
 
     Finding withMessage(String newMessage) {

@@ -20,7 +20,7 @@ public class Probe {
     private volatile String step = FIRST_START;
     private volatile boolean progressed;
 
-    static final class Hang extends AssertionError {
+    private static final class Hang extends AssertionError {
         private static final long serialVersionUID = 1L;
 
         Hang() {
@@ -32,16 +32,22 @@ public class Probe {
 
     /** Names the rule that a failure from now on violates. Each call counts as progress. */
     public final void checking(String newRule) {
-        rule = newRule;
+        if (!newRule.equals(rule)) {
+            rule = newRule;
+            ruleChanged();
+        }
         progressed = true;
     }
+
+    void ruleChanged() {}
 
     /** Names the step that runs from now on, for the message after a kill. */
     public final void executing(Step<?> newStep) {
         step = newStep.toString();
     }
 
-    final void resetStep() {
+    final void reset() {
+        rule = "";
         step = FIRST_START;
     }
 
@@ -60,17 +66,24 @@ public class Probe {
 
     /** Runs a task on a new thread, which is abandoned if it makes no progress. */
     final Optional<Finding> watch(Consumer<Probe> task) {
+        return watch(Thread.currentThread().getThreadGroup(), task);
+    }
+
+    final Optional<Finding> watch(ThreadGroup group, Consumer<Probe> task) {
         FutureTask<Boolean> future = new FutureTask<>(() -> task.accept(this), true);
-        Thread thread = new Thread(future, "search");
+        Thread thread = new Thread(group, future, "search");
         thread.setDaemon(true);
         thread.start();
+        // A wait of the kit may time out first, and shrinking must not repeat that either.
+        boolean stalled = false;
         for (int idle = 0; idle < HANG_SECONDS; idle = progressed ? 0 : idle + 1) {
             progressed = false;
+            stalled |= idle > HANG_SECONDS / 2;
             try {
                 future.get(1, TimeUnit.SECONDS);
                 return Optional.empty();
             } catch (ExecutionException failed) {
-                return Optional.of(Finding.of(rule, failed.getCause() == null ? failed : failed.getCause()));
+                return Optional.of(Finding.of(rule, failed.getCause() == null ? failed : failed.getCause(), stalled));
             } catch (TimeoutException running) {
                 // The loop checks for progress.
             } catch (InterruptedException interrupted) {
@@ -81,7 +94,7 @@ public class Probe {
         }
         Hang hang = new Hang();
         hang.setStackTrace(thread.getStackTrace());
-        Finding finding = Finding.of(rule, hang);
+        Finding finding = Finding.of(rule, hang, true);
         future.cancel(true);
         return Optional.of(finding);
     }

@@ -7,10 +7,22 @@ import java.util.List;
  * The steps of one run of the search.
  *
  * @param sliced whether the plug-in gets slices of larger arrays
- * @param kills whether the steps run in a {@link WriterProcess}
  */
-record Scenario<S extends Step<S>>(List<S> steps, boolean sliced, boolean kills) implements Serializable {
+record Scenario<S extends Step<S>>(List<S> steps, boolean sliced, Mode mode) implements Serializable {
+    enum Mode {
+        /** The steps run in the test's JVM. */
+        LOCAL,
+        /** They run in a {@link WriterProcess}, so that a crash in a native library is a finding like any other. */
+        FORKED,
+        /** That process is also killed during its operations. */
+        KILLED
+    }
+
+    boolean kills() {
+        return mode == Mode.KILLED;
+    }
+
     Scenario<S> with(List<S> otherSteps) {
-        return new Scenario<>(List.copyOf(otherSteps), sliced, kills);
+        return new Scenario<>(List.copyOf(otherSteps), sliced, mode);
     }
 }

@@ -1,8 +1,10 @@
 package io.kvorum.tck.search;
 
 import io.kvorum.spi.Experimental;
+import io.kvorum.tck.search.Scenario.Mode;
 import java.io.IOException;
-import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -10,19 +12,14 @@ import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
- * Runs one random scenario for each seed, and shrinks the first one that fails. The search runs once for a test class. Each rule has a test
- * that fails if the finding is blamed on that rule, so test reports name the right one.
+ * Looks for leaks, runs the subject's fixed scenarios and a random one for each seed, and shrinks the first one that fails. The amount of
+ * work does not depend on the machine. The search runs once for a test class. Each rule has a test that fails if the finding is blamed on
+ * that rule, so test reports name the right one.
  *
  * <p>The system property {@code kvorum.search.seed} sets the first seed, and {@code kvorum.search.seeds} their number.
  */
 @Experimental
 public final class Search implements BeforeEachCallback {
-    private static final int DEFAULT_SEEDS = 84;
-    /** Each scale of {@link Sizes} with and without kills. */
-    private static final int DEFAULT_SEEDS_MIN = 21;
-    /** Ends the default search after its minimum, so that a slow plug-in's tests still finish soon. */
-    private static final Duration TIME_MAX = Duration.ofSeconds(45);
-
     private ExtensionContext.@Nullable Store classStore;
 
     private record Result(Optional<Finding> finding) {}
@@ -54,29 +51,50 @@ public final class Search implements BeforeEachCallback {
         WriterProgram.serve(subject);
     }
 
-    private static <S extends Step<S>> Optional<Finding> run(Subject<S> subject) {
-        long first = Long.getLong("kvorum.search.seed", 1);
-        Integer requested = Integer.getInteger("kvorum.search.seeds");
-        int seeds = requested == null ? DEFAULT_SEEDS : requested;
-        int seedsMin = requested == null ? DEFAULT_SEEDS_MIN : requested;
-        long deadline = System.nanoTime() + TIME_MAX.toNanos();
+    /** Leaks come first, because an exhausted resource could make any operation fail. */
+    private static Optional<Finding> run(Subject<?> subject) {
+        Effort effort = new Effort();
+        Leaks leaks = new Leaks(effort);
+        Optional<Finding> leak = leaks.run(subject::checkLeaks);
+        return leak.isPresent() && leaks.isConclusive()
+                ? leak
+                : runScenarios(subject, effort).or(() -> leak);
+    }
+
+    private static <S extends Step<S>> Optional<Finding> runScenarios(Subject<S> subject, Effort effort) {
         boolean canKill = WriterProcess.isSupported() && canBeCopied(subject);
-        try (Trials<S> trials = new Trials<>(subject)) {
-            long seed = first;
-            for (; seed < first + seeds && (seed < first + seedsMin || System.nanoTime() - deadline < 0); seed++) {
-                boolean kills = canKill && seed % 3 == 0;
-                Scenario<S> scenario = new Scenario<>(subject.steps(new Sizes(seed, kills)), true, kills);
-                Optional<Finding> finding = trials.run(scenario);
-                if (finding.isPresent()) {
-                    System.out.println(
-                            "Shrinking seed " + seed + ": " + finding.get().message());
-                    return Optional.of(explain(seed, subject, new Shrinker<>(trials::run, scenario, finding.get())));
-                }
-            }
-            System.out.println("The search passed " + (seed - first) + " of " + seeds + " seeds, "
-                    + (canKill ? "with " + trials.kills() : "without") + " kills during operations");
-            return Optional.empty();
+        List<Scenario<S>> fixed = new ArrayList<>();
+        subject.races(effort)
+                .forEach(steps -> fixed.add(new Scenario<>(steps, true, canKill ? Mode.FORKED : Mode.LOCAL)));
+        List<S> killed = subject.killedSteps(effort);
+        if (canKill && !killed.isEmpty()) {
+            fixed.add(new Scenario<>(killed, true, Mode.KILLED));
         }
+        try (Trials<S> trials = new Trials<>(subject)) {
+            Optional<Finding> finding = Optional.empty();
+            for (int i = 0; i < fixed.size() && finding.isEmpty(); i++) {
+                finding = run(subject, trials, fixed.get(i), effort.firstSeed, effort.seeds);
+            }
+            for (long seed = effort.firstSeed; seed < effort.firstSeed + effort.seeds && finding.isEmpty(); seed++) {
+                boolean kills = canKill && seed % 3 == 0;
+                List<S> steps = subject.steps(new Sizes(seed, kills));
+                finding = run(subject, trials, new Scenario<>(steps, true, kills ? Mode.KILLED : Mode.LOCAL), seed, 1);
+            }
+            if (finding.isEmpty()) {
+                System.out.println("The search passed " + fixed.size() + " fixed scenarios and " + effort.seeds
+                        + " seeds, " + (canKill ? "with " + trials.kills() : "without") + " kills during operations");
+            }
+            return finding;
+        }
+    }
+
+    private static <S extends Step<S>> Optional<Finding> run(
+            Subject<S> subject, Trials<S> trials, Scenario<S> scenario, long seed, int seeds) {
+        return trials.run(scenario).map(found -> {
+            System.out.println("Shrinking: " + found.message());
+            String options = "-Dkvorum.search.seed=" + seed + " -Dkvorum.search.seeds=" + seeds;
+            return explain(options, subject, new Shrinker<>(trials::run, scenario, found));
+        });
     }
 
     /** A plug-in that fails this check may be correct, and if it is not, the scenarios say why. */
@@ -90,7 +108,7 @@ public final class Search implements BeforeEachCallback {
                 .isEmpty();
     }
 
-    private static Finding explain(long seed, Subject<?> subject, Shrinker<?> shrinker) {
+    private static Finding explain(String options, Subject<?> subject, Shrinker<?> shrinker) {
         shrinker.shrink();
         Finding finding = shrinker.finding();
         String steps = shrinker.scenario().steps().stream()
@@ -98,8 +116,7 @@ public final class Search implements BeforeEachCallback {
                 .collect(Collectors.joining());
         return new Finding(
                 shrinker.needsSlices() ? subject.sliceRule() : finding.rule(),
-                finding.message() + "\nThe steps, after shrinking:\n" + steps
-                        + "To repeat the search: -Dkvorum.search.seed=" + seed + " -Dkvorum.search.seeds=1",
+                finding.message() + "\nThe steps, after shrinking:\n" + steps + "To repeat the search: " + options,
                 finding.stackTrace(),
                 finding.hung());
     }

@@ -1,6 +1,5 @@
 package io.kvorum.tck.search;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -11,15 +10,17 @@ import java.util.function.Function;
  * without the crash before it, recovery was not at fault.
  */
 final class Shrinker<S extends Step<S>> {
-    private static final Duration TIME_MAX = Duration.ofSeconds(10);
-    /** Usually enough to blame the right rule, so the time limit does not apply before. Trials with kills are too slow for that. */
-    private static final int TRIALS_MIN = 80;
+    /** A count and not a time, so that a slow machine blames the same rule. */
+    private static final int COST_MAX = 240;
+
+    private static final int KILL_TRIAL_COST = 8;
+    /** A kill hits a short window only sometimes. */
+    private static final int KILL_ATTEMPTS = 8;
 
     private final Function<Scenario<S>, Optional<Finding>> trial;
-    private final long deadline = System.nanoTime() + TIME_MAX.toNanos();
     private Scenario<S> scenario;
     private Finding finding;
-    private int trials;
+    private int cost;
 
     Shrinker(Function<Scenario<S>, Optional<Finding>> trial, Scenario<S> scenario, Finding finding) {
         this.trial = trial;
@@ -38,8 +39,9 @@ final class Shrinker<S extends Step<S>> {
     void shrink() {
         // A kill may only have shown wrong rows that a later step overwrites, so each prefix is tried without kills.
         for (int n = 1; scenario.kills() && n <= scenario.steps().size(); n++) {
-            accept(new Scenario<>(List.copyOf(scenario.steps().subList(0, n)), true, false));
+            accept(new Scenario<>(List.copyOf(scenario.steps().subList(0, n)), true, Scenario.Mode.FORKED));
         }
+        replaceComplexSteps();
         simplify(0); // the first step is the largest, so this makes all other trials cheaper
         Scenario<S> before;
         do {
@@ -61,9 +63,22 @@ final class Shrinker<S extends Step<S>> {
         } while (!scenario.equals(before));
     }
 
+    /** An operation may only have included a simpler one that is at fault, as a defragmentation may include a flush. */
+    private void replaceComplexSteps() {
+        List<S> basic = scenario.steps().stream()
+                .map(step -> step.simpler().stream()
+                        .filter(simpler -> simpler.getClass() != step.getClass())
+                        .findFirst()
+                        .orElse(step))
+                .toList();
+        for (int left = scenario.kills() ? KILL_ATTEMPTS : 1; left > 0 && !basic.equals(scenario.steps()); left--) {
+            accept(basic);
+        }
+    }
+
     /** Whether the scenario fails every time with slices, and never without them. A race would do neither. */
     boolean needsSlices() {
-        Scenario<S> whole = new Scenario<>(scenario.steps(), false, false);
+        Scenario<S> whole = new Scenario<>(scenario.steps(), false, scenario.mode());
         boolean needed = !scenario.kills() && !finding.hung();
         for (int i = 0; i < 5 && needed; i++) {
             needed = trial.apply(whole).isEmpty() && trial.apply(scenario).isPresent();
@@ -96,6 +111,7 @@ final class Shrinker<S extends Step<S>> {
 
     private boolean accept(Scenario<S> candidate) {
         Optional<Finding> found = mayContinue() ? trial.apply(candidate) : Optional.empty();
+        cost += candidate.kills() ? KILL_TRIAL_COST : 1;
         if (found.isPresent()) {
             scenario = candidate;
             finding = found.get();
@@ -105,6 +121,6 @@ final class Shrinker<S extends Step<S>> {
 
     /** Each repetition of a hang would take a minute. */
     private boolean mayContinue() {
-        return !finding.hung() && ((!scenario.kills() && trials++ < TRIALS_MIN) || System.nanoTime() - deadline < 0);
+        return !finding.hung() && cost < COST_MAX;
     }
 }

@@ -20,6 +20,19 @@ public interface Subject<S extends Step<S>> {
     /** The steps for a seed. */
     List<S> steps(Sizes sizes);
 
+    /** Scenarios with races, the simplest first. They run before the seeds. */
+    default List<List<S>> races(Effort effort) {
+        return List.of();
+    }
+
+    /** Steps that run with kills before the seeds, if there are any. */
+    default List<S> killedSteps(Effort effort) {
+        return List.of();
+    }
+
+    /** Repeats each operation that may acquire something, on a new instance of the plug-in. */
+    default void checkLeaks(Leaks leaks) {}
+
     /** Runs the steps on a new instance of the plug-in, and throws if the plug-in differs from the model. */
     void run(List<S> steps, boolean sliced, Probe probe);
 

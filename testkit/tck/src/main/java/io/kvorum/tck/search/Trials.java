@@ -30,7 +30,7 @@ final class Trials<S extends Step<S>> implements AutoCloseable {
     }
 
     Optional<Finding> run(Scenario<S> scenario) {
-        if (!scenario.kills()) {
+        if (scenario.mode() == Scenario.Mode.LOCAL) {
             return new Probe().watch(probe -> subject.run(scenario.steps(), scenario.sliced(), probe));
         }
         if (writer == null) {
@@ -48,6 +48,8 @@ final class Trials<S extends Step<S>> implements AutoCloseable {
                 if (finding.isEmpty()) {
                     finding = killDuring(operation, process);
                 }
+            } else if (message instanceof Message.Checking checking) {
+                rule = checking.rule();
             } else if (message instanceof Message.Returned) {
                 process.send(true);
             } else if (message instanceof Message.Finished finished) {

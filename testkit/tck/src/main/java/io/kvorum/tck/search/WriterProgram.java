@@ -25,6 +25,7 @@ final class WriterProgram extends Probe {
     private final BufferedReader input = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
     private final PrintStream output =
             new PrintStream(new FileOutputStream(FileDescriptor.out), true, StandardCharsets.UTF_8);
+    private volatile boolean kills;
 
     sealed interface Message extends Serializable {
         /** An operation starts when the search responds. */
@@ -32,6 +33,9 @@ final class WriterProgram extends Probe {
 
         /** The operation has returned, and the scenario continues when the search responds. */
         record Returned() implements Message {}
+
+        /** Without kills, nothing else tells the search which rule a crash violates. */
+        record Checking(String rule) implements Message {}
 
         record Finished(@Nullable Finding finding) implements Message {}
 
@@ -45,15 +49,28 @@ final class WriterProgram extends Probe {
         for (String line = program.input.readLine(); line != null; line = program.input.readLine()) {
             @SuppressWarnings("unchecked") // The search sends the steps of the same subject class.
             Scenario<S> scenario = (Scenario<S>) decode(line);
-            program.resetStep();
-            program.send(new Message.Finished(program.watch(probe -> subject.run(scenario.steps(), true, probe))
-                    .orElse(null)));
+            program.reset();
+            program.kills = scenario.kills();
+            program.send(
+                    new Message.Finished(program.watch(probe -> subject.run(scenario.steps(), scenario.sliced(), probe))
+                            .orElse(null)));
         }
         System.exit(0);
     }
 
     @Override
+    void ruleChanged() {
+        if (!kills) {
+            send(new Message.Checking(rule()));
+        }
+    }
+
+    @Override
     public void killable(Path directory, Serializable expectation, Runnable operation) {
+        if (!kills) {
+            operation.run();
+            return;
+        }
         send(new Message.Ready(directory.toString(), expectation, rule(), step()));
         awaitResponse();
         try {

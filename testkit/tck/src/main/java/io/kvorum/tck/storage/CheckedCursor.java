@@ -1,6 +1,6 @@
 package io.kvorum.tck.storage;
 
-import static io.kvorum.tck.storage.ExpectedRows.brief;
+import static io.kvorum.tck.search.Differences.brief;
 
 import io.kvorum.spi.Bytes;
 import io.kvorum.spi.storage.KeyRange;
@@ -69,6 +69,7 @@ final class CheckedCursor implements AutoCloseable {
     }
 
     private void check(Bytes key, Bytes value) {
+        expected.keep("a cursor", key, value);
         if (++count > limit || !range.contains(key)) {
             throw new AssertionError(description + " returned key " + brief(key) + " as row " + count);
         }
@@ -94,5 +95,6 @@ final class CheckedCursor implements AutoCloseable {
     @Override
     public void close() {
         cursor.close();
+        cursor.close(); // must not release anything twice
     }
 }

@@ -1,14 +1,19 @@
 package io.kvorum.tck.storage;
 
+import static io.kvorum.tck.search.Differences.brief;
+
 import io.kvorum.spi.Bytes;
 import io.kvorum.spi.storage.KeyRange;
 import io.kvorum.spi.storage.Keyspace;
 import io.kvorum.spi.storage.RowSource;
 import io.kvorum.spi.storage.StorageBackend;
+import io.kvorum.spi.storage.StorageCorruptionException;
+import io.kvorum.spi.storage.StorageException;
 import io.kvorum.spi.storage.WriteBatch;
 import io.kvorum.tck.search.Sizes;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -29,8 +34,11 @@ final class ExpectedRows {
     private final long bulkKeys;
     private final Set<Long> changedKeys = ConcurrentHashMap.newKeySet();
     private final Set<Long> laterRows = ConcurrentHashMap.newKeySet();
+    private final KeptBytes kept;
+    private volatile boolean replaced;
 
-    ExpectedRows(StorageModel model, long bulkKeys) {
+    ExpectedRows(StorageModel model, long bulkKeys, KeptBytes kept) {
+        this.kept = kept;
         this.bulkKeys = bulkKeys;
         StorageSession.KEYSPACES.forEach(keyspace -> rows.put(keyspace, new TreeMap<>(model.rows(keyspace))));
     }
@@ -41,6 +49,44 @@ final class ExpectedRows {
             laterRows.add(StorageModel.hash(batch.keyspace(i), batch.key(i), batch.value(i)));
             changedKeys.add(StorageModel.hash(batch.keyspace(i), batch.key(i), Bytes.EMPTY));
         }
+    }
+
+    /** Call it before the rows are installed. A key that exists before and afterwards must not be missing in between. */
+    void allow(List<StorageRow> replacement) {
+        Set<Long> removed = new HashSet<>();
+        rows.forEach((keyspace, old) ->
+                old.keySet().forEach(key -> removed.add(StorageModel.hash(keyspace, key, Bytes.EMPTY))));
+        for (StorageRow row : replacement) {
+            laterRows.add(StorageModel.hash(row.keyspace(), row.key(), row.value()));
+            removed.remove(StorageModel.hash(row.keyspace(), row.key(), Bytes.EMPTY));
+        }
+        changedKeys.addAll(removed);
+    }
+
+    /** From now on, the cursors and snapshots with these rows are older than an install, and may therefore fail (STO-6). */
+    void markReplaced() {
+        replaced = true;
+    }
+
+    boolean isReplaced() {
+        return replaced;
+    }
+
+    /** Runs reads from cursors or snapshots with these rows. */
+    void unlessReplaced(Runnable reads) {
+        try {
+            reads.run();
+        } catch (StorageException refused) {
+            if (!replaced || refused instanceof StorageCorruptionException) {
+                throw refused;
+            }
+        }
+    }
+
+    /** Call it as soon as a read has returned a row. */
+    void keep(String read, Bytes key, Bytes value) {
+        kept.add(read, key);
+        kept.add(read, value);
     }
 
     NavigableMap<Bytes, Bytes> rows(Keyspace keyspace) {
@@ -63,13 +109,16 @@ final class ExpectedRows {
     void checkLookups(RowSource source, int count, SplittableRandom random) {
         for (int i = 0; i < count; i++) {
             Keyspace keyspace = anyKeyspace(random);
-            Bytes key = anyKey(keyspace, random);
-            require("get()", keyspace, key, source.get(keyspace, key));
+            checkLookup(source, keyspace, anyKey(keyspace, random));
         }
     }
 
     void checkLookup(RowSource source, Keyspace keyspace, Bytes key) {
-        require("get()", keyspace, key, source.get(keyspace, key));
+        Bytes value = source.get(keyspace, key);
+        if (value != null) {
+            kept.add("get()", value);
+        }
+        require("get()", keyspace, key, value);
     }
 
     /** Asks for a run of consecutive keys with gaps, and for other keys, some of which are absent. */
@@ -85,6 +134,7 @@ final class ExpectedRows {
         }
         TreeMap<Bytes, Bytes> found = new TreeMap<>();
         backend.getAll(keyspace, new ArrayList<>(keys), (key, value) -> {
+            keep("getAll()", key, value);
             if (!keys.contains(key) || found.ceilingKey(key) != null) {
                 throw new AssertionError("getAll() returned key " + brief(key) + " unrequested, twice or out of order");
             }
@@ -136,11 +186,5 @@ final class ExpectedRows {
 
     private static String describe(@Nullable Bytes value) {
         return value == null ? "no row" : value.isEmpty() ? "an empty value" : "the value " + brief(value);
-    }
-
-    static String brief(Bytes bytes) {
-        return bytes.length() <= 20
-                ? bytes.toString()
-                : bytes.slice(0, 8) + "..." + bytes.slice(bytes.length() - 8, 8) + " (" + bytes.length() + " bytes)";
     }
 }

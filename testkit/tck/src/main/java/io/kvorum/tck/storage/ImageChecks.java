@@ -1,5 +1,6 @@
 package io.kvorum.tck.storage;
 
+import static io.kvorum.tck.search.Differences.requireEqual;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -235,13 +236,6 @@ final class ImageChecks {
             session.crashAndOpen();
             requireEqual(session.rows(), expected, what + ", after a crash,");
         }
-    }
-
-    /** Does not print the rows, which are long. */
-    private static void requireEqual(List<StorageRow> found, List<StorageRow> expected, String what) {
-        assertThat(found.equals(expected))
-                .as("%s are as expected (%d rows found, %d expected)", what, found.size(), expected.size())
-                .isTrue();
     }
 
     private static final class BrokenStream extends InputStream {

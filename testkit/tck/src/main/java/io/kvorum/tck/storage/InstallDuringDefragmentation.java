@@ -1,6 +1,6 @@
 package io.kvorum.tck.storage;
 
-import static org.assertj.core.api.Assertions.assertThat;
+import static io.kvorum.tck.search.Differences.requireEqual;
 
 import io.kvorum.spi.storage.LoadedRows;
 import io.kvorum.tck.Await;
@@ -38,16 +38,10 @@ final class InstallDuringDefragmentation {
         }
         // The storage may give up the defragmentation.
         Await.result(defragmentation.exceptionally(abandoned -> null));
-        requireRows(session, replacement, "after an install during a defragmentation");
+        requireEqual(session.rows(), replacement, "rows after an install during a defragmentation");
         if (durable) {
             session.crashAndOpen();
-            requireRows(session, replacement, "after an install during a defragmentation, and a restart");
+            requireEqual(session.rows(), replacement, "rows after an install during a defragmentation, and a restart");
         }
-    }
-
-    private static void requireRows(StorageSession session, List<StorageRow> expected, String situation) {
-        List<StorageRow> found = session.rows();
-        assertThat(found.size()).as("the number of rows %s", situation).isEqualTo(expected.size());
-        assertThat(found).as("the rows %s", situation).isEqualTo(expected);
     }
 }

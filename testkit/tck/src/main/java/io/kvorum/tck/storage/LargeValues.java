@@ -1,6 +1,6 @@
 package io.kvorum.tck.storage;
 
-import static org.assertj.core.api.Assertions.assertThat;
+import static io.kvorum.tck.search.Differences.requireEqual;
 
 import io.kvorum.spi.Bytes;
 import io.kvorum.spi.storage.KeyRange;
@@ -43,7 +43,7 @@ final class LargeValues {
                 session.flush();
                 Await.result(session.backend().defragment());
                 requireRows(session, model.rows(), "after deletions and defragment()");
-                requireEqual(StorageSession.rows(snapshot), all, "in a snapshot taken before the deletions");
+                requireEqual(StorageSession.rows(snapshot), all, "rows in a snapshot taken before the deletions");
             }
             session.backend().replaceAll(new ListedRows(all));
             requireRows(session, all, "after replaceAll()");
@@ -68,30 +68,23 @@ final class LargeValues {
     }
 
     private static void requireRows(StorageSession session, List<StorageRow> expected, String when) {
-        requireEqual(session.rows(), expected, "in a scan " + when);
+        requireEqual(session.rows(), expected, "rows in a scan " + when);
         List<StorageRow> descending = session.scan(StorageSession.BULK, KeyRange.ALL, true, Integer.MAX_VALUE);
         Collections.reverse(descending);
-        requireEqual(descending, expected, "in a descending scan " + when);
+        requireEqual(descending, expected, "rows in a descending scan " + when);
         List<StorageRow> found = new ArrayList<>();
         session.backend()
                 .getAll(
                         StorageSession.BULK,
                         expected.stream().map(StorageRow::key).toList(),
                         (key, value) -> found.add(new StorageRow(StorageSession.BULK, key, value)));
-        requireEqual(found, expected, "from getAll() " + when);
+        requireEqual(found, expected, "rows from getAll() " + when);
         requireEqual(
                 expected.stream()
                         .map(row -> new StorageRow(
                                 row.keyspace(), row.key(), session.backend().get(row.keyspace(), row.key())))
                         .toList(),
                 expected,
-                "from get() " + when);
-    }
-
-    /** Does not print the rows, which are megabytes long. */
-    private static void requireEqual(List<StorageRow> found, List<StorageRow> expected, String where) {
-        assertThat(found.equals(expected))
-                .as("rows with large values must be unchanged %s", where)
-                .isTrue();
+                "rows from get() " + when);
     }
 }

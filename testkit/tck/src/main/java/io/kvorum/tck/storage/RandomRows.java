@@ -127,7 +127,7 @@ final class RandomRows {
     }
 
     /** Ascending keys resemble the engine's revisions. */
-    private static Bytes bulkKey(long number, boolean ascending) {
+    static Bytes bulkKey(long number, boolean ascending) {
         return Bytes.wrap(ByteBuffer.allocate(17)
                 .putLong(ascending ? number / 3 : Long.reverse(number))
                 .put((byte) '_')

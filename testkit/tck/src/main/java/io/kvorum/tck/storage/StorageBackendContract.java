@@ -1,5 +1,6 @@
 package io.kvorum.tck.storage;
 
+import static io.kvorum.tck.search.Differences.requireEqual;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -30,7 +31,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
 /**
- * What every storage backend does (STO-1 to STO-14). Extend it, name your factory, and run it.
+ * What every storage backend does (STO-1 to STO-17). Extend it, name your factory, and run it.
  *
  * <p>An instance serves one test. The search calls {@link #factory()} for each storage that it opens in a new directory.
  */
@@ -315,21 +316,19 @@ public abstract class StorageBackendContract extends StorageReplacementContract 
                 }
             }
             readers.forEach(reader -> assertThat(Await.result(reader)).isTrue());
-            assertThat(StorageSession.rows(snapshot)).isEqualTo(expected);
-            assertThat(snapshot.approximateBytes()).isPositive();
+            requireEqual(StorageSession.rows(snapshot), expected, "rows of the snapshot");
             snapshot.close();
             snapshot.close();
-            assertThat(StorageSession.rows(later))
-                    .as("a snapshot that is first read after later batches")
-                    .isEqualTo(expectedLater);
+            requireEqual(
+                    StorageSession.rows(later), expectedLater, "a snapshot that is first read after later batches");
             later.close();
-            assertThat(session.rows()).isEqualTo(model.rows());
+            requireEqual(session.rows(), model.rows(), "rows");
         }
     }
 
     private static boolean seesOnly(List<StorageRow> expected, StorageSnapshot snapshot, int times) {
         for (int i = 0; i < times; i++) {
-            assertThat(StorageSession.rows(snapshot)).isEqualTo(expected);
+            requireEqual(StorageSession.rows(snapshot), expected, "rows of the snapshot");
         }
         return true;
     }
@@ -423,9 +422,7 @@ public abstract class StorageBackendContract extends StorageReplacementContract 
             assumeTrue(damage(session.directory()), "the test class provides no way to damage a row");
             assertThatThrownBy(() -> {
                         session.open(StorageSession.KEYSPACES);
-                        assertThat(session.rows())
-                                .as("rows of a damaged backend")
-                                .isEqualTo(model.rows());
+                        requireEqual(session.rows(), model.rows(), "rows of a damaged backend");
                         throw new AssertionError("the corruption was not detected");
                     })
                     .isInstanceOf(StorageCorruptionException.class);
@@ -470,17 +467,17 @@ public abstract class StorageBackendContract extends StorageReplacementContract 
             var first = session.backend().defragment();
             for (int round = 0; round < 30; round++) {
                 StorageWorkload.churn(session, model, round);
-                assertThat(session.rows()).isEqualTo(model.rows());
+                requireEqual(session.rows(), model.rows(), "rows");
             }
             Await.result(first);
             Await.result(session.backend().defragment());
-            assertThat(session.rows()).isEqualTo(model.rows());
-            assertThat(StorageSession.rows(snapshot)).isEqualTo(frozen);
+            requireEqual(session.rows(), model.rows(), "rows");
+            requireEqual(StorageSession.rows(snapshot), frozen, "rows of the snapshot");
             snapshot.close();
             session.flush();
             if (durable()) {
                 session.crashAndOpen();
-                assertThat(session.rows()).isEqualTo(model.rows());
+                requireEqual(session.rows(), model.rows(), "rows");
             }
         }
     }
@@ -569,7 +566,14 @@ public abstract class StorageBackendContract extends StorageReplacementContract 
             assertThat(session.rows()).containsExactly(new StorageRow(StorageSession.SMALL, key, value));
             List<StorageRow> replacement = StorageWorkload.replacement(20);
             session.backend().replaceAll(new ListedRows(replacement));
-            assertThat(session.rows()).isEqualTo(replacement);
+            requireEqual(session.rows(), replacement, "rows");
+        }
+    }
+
+    @Test
+    void required_sto16_theReportedSizesFollowTheRows() {
+        try (StorageSession session = new StorageSession(this)) {
+            new StatisticsCheck(session, durable()).run();
         }
     }
 

@@ -2,16 +2,11 @@ package io.kvorum.tck.storage;
 
 import io.kvorum.spi.storage.RowSource;
 import io.kvorum.spi.storage.StorageBackend;
-import io.kvorum.spi.storage.StorageCorruptionException;
-import io.kvorum.spi.storage.StorageException;
 import io.kvorum.spi.storage.StorageSnapshot;
 import io.kvorum.spi.storage.WriteBatch;
-import io.kvorum.tck.search.ConcurrentReads;
+import io.kvorum.tck.storage.StorageStep.Readers;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -21,40 +16,45 @@ import org.jspecify.annotations.Nullable;
 final class StorageReaders {
     private final Consumer<String> checking;
     private final Supplier<ExpectedRows> currentRows;
+    private final OtherThreads others;
     private final List<Snapshot> snapshots = new ArrayList<>();
     private final List<Cursor> cursors = new ArrayList<>();
-    /** The expectations of readers that may see later batches. */
+    /** The expectations of cursors that may see later batches. */
     private final List<ExpectedRows> overlapping = new ArrayList<>();
-    /** Snapshots and cursors that are older than an install, and may therefore fail (STO-6). */
-    private final Set<Object> replaced = Collections.newSetFromMap(new IdentityHashMap<>());
 
-    private @Nullable Threads threads;
+    private @Nullable ReaderThreads threads;
 
     private record Snapshot(StorageSnapshot source, ExpectedRows expected) {}
 
     private record Cursor(CheckedCursor scan, ExpectedRows expected, String rule) {}
 
-    private record Threads(ConcurrentReads reads, ExpectedRows expected, Snapshot snapshot) {}
-
-    StorageReaders(Consumer<String> checking, Supplier<ExpectedRows> currentRows) {
+    StorageReaders(Consumer<String> checking, Supplier<ExpectedRows> currentRows, OtherThreads others) {
         this.checking = checking;
         this.currentRows = currentRows;
+        this.others = others;
     }
 
     void beforeApply(WriteBatch batch) {
         overlapping.forEach(expected -> expected.allow(batch));
+        if (threads != null) {
+            threads.view().live().allow(batch);
+        }
     }
 
-    void beforeInstall() {
-        stopThreads();
+    void beforeInstall(List<StorageRow> replacement) {
         overlapping.clear();
-        replaced.addAll(snapshots);
-        replaced.addAll(cursors);
+        snapshots.forEach(snapshot -> snapshot.expected().markReplaced());
+        cursors.forEach(cursor -> cursor.expected().markReplaced());
+        if (threads != null) {
+            threads.view().live().allow(replacement);
+            threads.view().live().markReplaced();
+            threads.view().frozen().markReplaced();
+        }
     }
 
     void openSnapshot(StorageBackend backend) {
         checking.accept("STO-5");
-        snapshots.add(new Snapshot(backend.snapshot(), currentRows.get()));
+        snapshots.add(new Snapshot(others.call(backend::snapshot), currentRows.get()));
     }
 
     void readSnapshot(boolean close, SplittableRandom random) {
@@ -72,7 +72,7 @@ final class StorageReaders {
     }
 
     private void check(Snapshot snapshot, SplittableRandom random) {
-        read(snapshot, "STO-5", "a snapshot", () -> {
+        read(snapshot.expected(), "STO-5", "a snapshot", () -> {
             snapshot.expected().checkLookups(snapshot.source(), 40, random);
             snapshot.expected().checkScans(snapshot.source(), 4, random);
             snapshot.expected().checkAll(snapshot.source(), random.nextInt(4) == 0);
@@ -81,7 +81,7 @@ final class StorageReaders {
 
     void openCursor(StorageBackend backend, SplittableRandom random) {
         Snapshot last = snapshots.isEmpty() ? null : snapshots.get(snapshots.size() - 1);
-        if (last != null && !replaced.contains(last) && random.nextBoolean()) {
+        if (last != null && !last.expected().isReplaced() && random.nextBoolean()) {
             openCursor(last.source(), last.expected(), "STO-5", random);
         } else {
             ExpectedRows expected = currentRows.get();
@@ -101,57 +101,73 @@ final class StorageReaders {
     void finishCursors() {
         while (!cursors.isEmpty()) {
             Cursor cursor = cursors.remove(0);
-            read(cursor, cursor.rule(), "a cursor that stayed open", cursor.scan()::finish);
+            read(cursor.expected(), cursor.rule(), "a cursor that stayed open", cursor.scan()::finish);
             overlapping.remove(cursor.expected());
         }
     }
 
-    private void read(Object reader, String rule, String name, Runnable check) {
+    private void read(ExpectedRows expected, String rule, String name, Runnable check) {
         checking.accept(rule);
         try {
-            check.run();
-        } catch (StorageException refused) {
-            if (!replaced.contains(reader) || refused instanceof StorageCorruptionException) {
-                throw refused;
-            }
+            expected.unlessReplaced(check);
         } catch (AssertionError wrong) {
             throw new AssertionError("in " + name + ", " + wrong.getMessage(), wrong);
         }
     }
 
-    void startThreads(StorageBackend backend) {
-        stopThreads();
+    void startThreads(StorageBackend backend, Readers readers) {
+        if (readers == Readers.NONE) {
+            return;
+        }
         checking.accept("STO-5");
-        StorageSnapshot snapshot = backend.snapshot();
-        ExpectedRows frozen = currentRows.get();
-        ExpectedRows live = currentRows.get();
-        overlapping.add(live);
-        ConcurrentReads reads = new ConcurrentReads(random -> {
-            live.checkLookups(backend, 20, random);
-            live.checkScans(backend, 1, random);
-            live.checkGetAll(backend, live.anyKeyspace(random), 10, random);
-            frozen.checkLookups(snapshot, 20, random);
-            frozen.checkScans(snapshot, 1, random);
-            backend.stats();
-        });
-        threads = new Threads(reads, live, new Snapshot(snapshot, frozen));
+        StorageSnapshot snapshot = readers == Readers.STORAGE ? null : others.call(backend::snapshot);
+        ReaderThreads.View view = new ReaderThreads.View(currentRows.get(), snapshot, currentRows.get());
+        if (threads == null) {
+            threads = new ReaderThreads(backend, readers, view);
+        } else {
+            StorageSnapshot previous = threads.view().snapshot();
+            threads.show(view);
+            if (previous != null) {
+                others.start(previous::close);
+            }
+        }
+    }
+
+    /** The rule to blame while threads are reading. A reader may have caused the writer's failure too. */
+    @Nullable
+    String threadsRule() {
+        return threads == null ? null : threads.rule();
+    }
+
+    /** Waits until each thread has checked the result of the last step. */
+    void afterStep() {
+        if (threads != null) {
+            checking.accept(threads.rule());
+            ReaderThreads.View view = threads.view();
+            threads.show(new ReaderThreads.View(currentRows.get(), view.snapshot(), view.frozen()));
+        }
+    }
+
+    void beforeHalt() {
+        finishCursors();
+        if (threads != null) {
+            threads.reads().expectClose();
+        }
     }
 
     void stopThreads() {
-        Threads running = threads;
+        if (threads != null) {
+            checking.accept(threads.rule());
+        }
+        closeThreads();
+    }
+
+    private void closeThreads() {
+        ReaderThreads running = threads;
         if (running != null) {
             threads = null;
-            overlapping.remove(running.expected());
-            checking.accept("STO-7");
-            try {
+            try (StorageSnapshot snapshot = running.view().snapshot()) {
                 running.reads().stop();
-            } catch (AssertionError concurrent) {
-                // If the snapshot is wrong for a single thread too, concurrency is not at fault.
-                check(running.snapshot(), new SplittableRandom(0));
-                checking.accept("STO-7");
-                throw concurrent;
-            } finally {
-                running.snapshot().source().close();
             }
         }
     }
@@ -166,9 +182,7 @@ final class StorageReaders {
     /** Closes whatever is open. After a failure, this keeps readers away from a closed native library. */
     void close() {
         try {
-            if (threads != null) {
-                threads.reads().stop();
-            }
+            closeThreads();
         } finally {
             cursors.forEach(cursor -> cursor.scan().close());
             snapshots.forEach(snapshot -> snapshot.source().close());

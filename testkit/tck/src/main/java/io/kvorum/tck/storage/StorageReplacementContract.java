@@ -1,5 +1,6 @@
 package io.kvorum.tck.storage;
 
+import static io.kvorum.tck.search.Differences.requireEqual;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -36,10 +37,10 @@ abstract class StorageReplacementContract extends StorageSearchContract {
             StorageWorkload.fill(session, model, 300);
             List<StorageRow> replacement = StorageWorkload.replacement(200);
             session.backend().replaceAll(new ListedRows(replacement));
-            assertThat(session.rows()).isEqualTo(replacement);
+            requireEqual(session.rows(), replacement, "rows");
             if (durable()) {
                 session.crashAndOpen();
-                assertThat(session.rows()).isEqualTo(replacement);
+                requireEqual(session.rows(), replacement, "rows");
             }
             session.put(StorageSession.SMALL, Bytes.utf8("afterwards"), Bytes.utf8("x"));
             session.backend().replaceAll(new ListedRows(List.of()));
@@ -58,14 +59,14 @@ abstract class StorageReplacementContract extends StorageSearchContract {
                 assertThatThrownBy(() -> session.backend()
                                 .replaceAll(new ListedRows(StorageWorkload.replacement(200), failAfter)))
                         .isInstanceOf(ListedRows.SourceFailure.class);
-                assertThat(session.rows()).isEqualTo(before);
+                requireEqual(session.rows(), before, "rows");
             }
             if (durable()) {
                 session.crashAndOpen();
-                assertThat(session.rows()).isEqualTo(before);
+                requireEqual(session.rows(), before, "rows");
             }
             StorageWorkload.churn(session, model, 1);
-            assertThat(session.rows()).isEqualTo(model.rows());
+            requireEqual(session.rows(), model.rows(), "rows");
         }
     }
 
@@ -80,7 +81,7 @@ abstract class StorageReplacementContract extends StorageSearchContract {
             RowCursor cursor = session.backend().scan(StorageSession.BULK, KeyRange.ALL, false, 1_000);
             assertThat(cursor.next()).isTrue();
             session.backend().replaceAll(new ListedRows(StorageWorkload.replacement(200)));
-            assertOldOrRefused(() -> assertThat(StorageSession.rows(snapshot)).isEqualTo(before));
+            assertOldOrRefused(() -> requireEqual(StorageSession.rows(snapshot), before, "rows of the snapshot"));
             assertOldOrRefused(() -> {
                 while (cursor.next()) {
                     assertThat(cursor.value().toUtf8()).startsWith("bulk");
@@ -113,24 +114,22 @@ abstract class StorageReplacementContract extends StorageSearchContract {
             StorageWorkload.fill(session, model, 300);
             List<StorageRow> replacement = StorageWorkload.replacement(200);
             LoadedRows loaded = session.backend().load(new ListedRows(replacement));
-            assertThat(session.rows()).isEqualTo(model.rows());
+            requireEqual(session.rows(), model.rows(), "rows");
             StorageWorkload.churn(session, model, 1);
-            assertThat(session.rows()).isEqualTo(model.rows());
+            requireEqual(session.rows(), model.rows(), "rows");
             session.flush();
             if (durable()) {
                 session.crashAndOpen();
-                assertThat(session.rows()).isEqualTo(model.rows());
+                requireEqual(session.rows(), model.rows(), "rows");
                 loaded = session.backend().load(new ListedRows(replacement));
                 StorageWorkload.churn(session, model, 2);
             }
             loaded.install();
             loaded.close();
-            assertThat(session.rows())
-                    .as("batches applied since the load must be replaced too")
-                    .isEqualTo(replacement);
+            requireEqual(session.rows(), replacement, "batches applied since the load must be replaced too");
             if (durable()) {
                 session.crashAndOpen();
-                assertThat(session.rows()).isEqualTo(replacement);
+                requireEqual(session.rows(), replacement, "rows");
             }
         }
     }
@@ -154,10 +153,10 @@ abstract class StorageReplacementContract extends StorageSearchContract {
             LoadedRows unwanted = session.backend().load(new ListedRows(StorageWorkload.replacement(200)));
             unwanted.close();
             unwanted.close();
-            assertThat(session.rows()).isEqualTo(model.rows());
+            requireEqual(session.rows(), model.rows(), "rows");
             List<StorageRow> replacement = StorageWorkload.replacement(100);
             session.backend().replaceAll(new ListedRows(replacement));
-            assertThat(session.rows()).isEqualTo(replacement);
+            requireEqual(session.rows(), replacement, "rows");
         }
     }
 
@@ -183,12 +182,12 @@ abstract class StorageReplacementContract extends StorageSearchContract {
                         session.backend().snapshot().close();
                     },
                     OTHER_THREAD));
-            assertThat(session.rows()).isEqualTo(model.rows());
+            requireEqual(session.rows(), model.rows(), "rows");
             goOn.complete(null);
             try (LoadedRows loaded = Await.result(loading)) {
                 loaded.install();
             }
-            assertThat(session.rows()).isEqualTo(replacement);
+            requireEqual(session.rows(), replacement, "rows");
         }
     }
 

@@ -5,7 +5,6 @@ import io.kvorum.spi.storage.LoadedRows;
 import io.kvorum.spi.storage.StorageBackend;
 import io.kvorum.spi.storage.WriteBatch;
 import io.kvorum.tck.Await;
-import io.kvorum.tck.search.ConcurrentReads;
 import io.kvorum.tck.search.Probe;
 import io.kvorum.tck.search.Sizes;
 import io.kvorum.tck.storage.StorageStep.Apply;
@@ -15,20 +14,23 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Executes the steps of one scenario on a storage and on the model.
  *
  * <p>Shrinking leaves only the steps that a failure needs. So a failure is blamed on a load if the scenario has had one, or else on a
- * defragmentation, a restart, or the call that showed it.
+ * defragmentation, other threads, a restart, or the call that showed it.
  */
 final class StorageRun implements AutoCloseable {
     private final StorageSession session;
     private final Probe probe;
     private final StorageModel model = new StorageModel();
     private final RandomRows rows;
-    private final StorageReaders readers = new StorageReaders(this::checking, this::expected);
+    private final KeptBytes kept = new KeptBytes();
+    private final OtherThreads others = new OtherThreads();
+    private final StorageReaders readers = new StorageReaders(this::checking, this::expected, others);
     private final List<CompletionStage<Void>> defragmentations = new ArrayList<>();
     private final List<WriteBatch> applied = new ArrayList<>();
     private @Nullable PendingFlush flush;
@@ -40,7 +42,14 @@ final class StorageRun implements AutoCloseable {
 
     private record PendingFlush(CompletionStage<Void> stage, int position) {}
 
-    private record PendingLoad(LoadedRows loaded, List<StorageRow> rows) {}
+    /** @param resumed lets a load on another thread continue */
+    private record PendingLoad(
+            CompletableFuture<LoadedRows> result, CompletableFuture<Void> resumed, List<StorageRow> rows) {
+        LoadedRows loaded() {
+            resumed.complete(null);
+            return Await.result(result);
+        }
+    }
 
     /** @param session not opened yet */
     StorageRun(StorageSession session, int valueBytesMax, Probe probe) {
@@ -50,18 +59,33 @@ final class StorageRun implements AutoCloseable {
     }
 
     void run(List<StorageStep> steps) {
-        killable("STO-2", () -> session.open(StorageSession.KEYSPACES));
-        steps.forEach(this::execute);
-        checkEverything();
-        readers.finish();
-        readers.close();
-        if (awaitBackgroundWork()) {
+        try {
+            killable("STO-2", () -> session.open(StorageSession.KEYSPACES));
+            steps.forEach(this::execute);
             checkEverything();
+            readers.finish();
+            readers.close();
+            if (awaitBackgroundWork()) {
+                checkEverything();
+            }
+        } finally {
+            // A reused buffer makes other checks fail too, so this failure replaces theirs.
+            kept.requireUnchanged(() -> probe.checking("STO-17"));
         }
     }
 
     private void execute(StorageStep step) {
         probe.executing(step);
+        kept.nextStep();
+        perform(step);
+        // The first reads of new threads, or the closing of their previous snapshot, race with the next step.
+        if (!(step instanceof StorageStep.StartReaders)) {
+            others.await();
+            readers.afterStep();
+        }
+    }
+
+    private void perform(StorageStep step) {
         if (step instanceof Apply apply) {
             apply(apply);
         } else if (step instanceof StorageStep.Flush request) {
@@ -76,8 +100,17 @@ final class StorageRun implements AutoCloseable {
             readers.openCursor(backend(), new SplittableRandom(open.seed()));
         } else if (step instanceof StorageStep.FinishCursors) {
             readers.finishCursors();
-        } else if (step instanceof StorageStep.StartReaders) {
-            readers.startThreads(backend());
+        } else if (step instanceof StorageStep.StartReaders start) {
+            readers.startThreads(backend(), start.readers());
+        } else if (step instanceof StorageStep.Race race) {
+            for (int round = 0; round < race.rounds(); round++) {
+                StorageRaces.round(race, round).forEach(this::execute);
+            }
+            readers.stopThreads();
+        } else if (step instanceof StorageStep.MoveWriter) {
+            others.moveWriter();
+        } else if (step instanceof StorageStep.Halt) {
+            halt();
         } else if (step instanceof StorageStep.StopReaders) {
             readers.stopThreads();
         } else if (step instanceof Load request) {
@@ -101,7 +134,8 @@ final class StorageRun implements AutoCloseable {
                 "STO-3",
                 () -> batches.forEach(batch -> {
                     checking("STO-3");
-                    backend().apply(batch);
+                    others.run(() -> backend().apply(batch));
+                    resumeLoad();
                 }));
     }
 
@@ -116,7 +150,7 @@ final class StorageRun implements AutoCloseable {
     private void flush(boolean awaited) {
         awaitFlush();
         killable("STO-2", () -> {
-            flush = new PendingFlush(backend().flush(), model.position());
+            flush = new PendingFlush(others.call(backend()::flush), model.position());
             if (awaited) {
                 Await.result(flush.stage());
             }
@@ -142,17 +176,26 @@ final class StorageRun implements AutoCloseable {
         defragmentationMayFail |= !defragmentations.isEmpty();
         List<StorageRow> replacement = rows.replacement(step);
         int midway = new SplittableRandom(step.seed()).nextInt(replacement.size() + 1);
+        if (step.midway() == StorageStep.Midway.WRITER_CONTINUES) {
+            startLoad(replacement, midway);
+            return;
+        }
         List<WriteBatch> batches = step.midway() == StorageStep.Midway.APPLY ? prepare(Apply.FEW_ROWS) : List.of();
         ListedRows source = step.midway() == StorageStep.Midway.SOURCE_FAILS
                 ? new ListedRows(replacement, midway)
                 : new ListedRows(
                         replacement,
                         midway,
-                        () -> batches.forEach(batch -> Await.result(
-                                CompletableFuture.runAsync(() -> backend().apply(batch), ConcurrentReads::start))));
+                        () -> batches.forEach(batch -> {
+                            others.start(() -> backend().apply(batch));
+                            others.await();
+                        }));
         killable("STO-6", () -> {
             try {
-                load = new PendingLoad(backend().load(source), replacement);
+                load = new PendingLoad(
+                        CompletableFuture.completedFuture(backend().load(source)),
+                        new CompletableFuture<>(),
+                        replacement);
             } catch (ListedRows.SourceFailure expected) {
                 return;
             }
@@ -162,12 +205,32 @@ final class StorageRun implements AutoCloseable {
         });
     }
 
+    private void startLoad(List<StorageRow> replacement, int midway) {
+        checking("STO-6");
+        CompletableFuture<Void> reached = new CompletableFuture<>();
+        // The timeout frees a writer that waits for the load, because a member's load would continue too.
+        CompletableFuture<Void> resumed = new CompletableFuture<Void>().completeOnTimeout(null, 20, TimeUnit.SECONDS);
+        ListedRows source = new ListedRows(replacement, midway, () -> {
+            reached.complete(null);
+            resumed.join();
+        });
+        load = new PendingLoad(others.supply(() -> backend().load(source)), resumed, replacement);
+        Await.result(CompletableFuture.anyOf(reached, load.result()));
+    }
+
+    private void resumeLoad() {
+        if (load != null) {
+            load.resumed().complete(null);
+        }
+    }
+
     private void install() {
         PendingLoad pending = load;
         if (pending != null) {
-            readers.beforeInstall();
+            LoadedRows loaded = pending.loaded();
+            readers.beforeInstall(pending.rows());
             model.replace(pending.rows());
-            killable("STO-6", pending.loaded()::install);
+            killable("STO-6", () -> others.run(loaded::install));
             model.flushed();
             discardLoad(); // closing does nothing after an install
         }
@@ -177,7 +240,7 @@ final class StorageRun implements AutoCloseable {
         PendingLoad pending = load;
         if (pending != null) {
             load = null;
-            killable("STO-6", pending.loaded()::close);
+            killable("STO-6", () -> others.runElsewhere(pending.loaded()::close));
         }
     }
 
@@ -185,7 +248,7 @@ final class StorageRun implements AutoCloseable {
         operationRule = operationRule == null ? "STO-10" : operationRule;
         defragmentationMayFail |= load != null;
         killable("STO-10", () -> {
-            defragmentations.add(backend().defragment());
+            others.runElsewhere(() -> defragmentations.add(backend().defragment()));
             if (awaited) {
                 awaitDefragmentations();
             }
@@ -193,6 +256,7 @@ final class StorageRun implements AutoCloseable {
     }
 
     private void awaitDefragmentations() {
+        resumeLoad();
         for (CompletionStage<Void> stage : defragmentations) {
             Await.result(defragmentationMayFail ? stage.exceptionally(abandoned -> null) : stage);
         }
@@ -215,9 +279,21 @@ final class StorageRun implements AutoCloseable {
         readers.finish();
         discardLoad();
         awaitBackgroundWork();
-        killable("STO-2", backend()::close);
+        killable("STO-2", () -> others.run(backend()::close));
         checking("STO-5");
         readers.close(); // a snapshot may be closed after its storage
+        recover();
+    }
+
+    /** The stages of the abandoned work may fail, or never complete. */
+    private void halt() {
+        discardLoad();
+        others.await();
+        readers.beforeHalt();
+        killable("STO-2", () -> others.runElsewhere(backend()::close));
+        readers.close();
+        flush = null;
+        defragmentations.clear();
         recover();
     }
 
@@ -250,6 +326,7 @@ final class StorageRun implements AutoCloseable {
     }
 
     private void checkEverything() {
+        kept.nextStep();
         SplittableRandom random = new SplittableRandom(0);
         read(random);
         ExpectedRows expected = expected();
@@ -302,11 +379,13 @@ final class StorageRun implements AutoCloseable {
 
     private void checking(String rule) {
         boolean content = rule.equals("STO-3") || rule.equals("STO-4");
-        probe.checking(operationRule != null ? operationRule : restarted && content ? "STO-2" : rule);
+        String blamed = operationRule != null ? operationRule : readers.threadsRule();
+        probe.checking(
+                blamed != null ? blamed : others.writerMoves() ? "STO-7" : restarted && content ? "STO-2" : rule);
     }
 
     private ExpectedRows expected() {
-        return new ExpectedRows(model, rows.bulkKeys());
+        return new ExpectedRows(model, rows.bulkKeys(), kept);
     }
 
     private StorageBackend backend() {
@@ -315,9 +394,12 @@ final class StorageRun implements AutoCloseable {
 
     @Override
     public void close() {
-        readers.close();
-        if (load != null) {
-            load.loaded().close();
+        try (others) {
+            readers.close();
+        } finally {
+            if (load != null) {
+                load.loaded().close();
+            }
         }
     }
 }

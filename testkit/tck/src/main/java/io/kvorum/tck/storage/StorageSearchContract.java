@@ -72,4 +72,16 @@ abstract class StorageSearchContract extends VolumeContract {
     void required_sto11_theSearchFindsNoViolation() {
         search.requireNoViolation("STO-11", subject());
     }
+
+    @Test
+    @Order(0)
+    void required_sto15_theSearchFindsNoViolation() {
+        search.requireNoViolation("STO-15", subject());
+    }
+
+    @Test
+    @Order(0)
+    void required_sto17_theSearchFindsNoViolation() {
+        search.requireNoViolation("STO-17", subject());
+    }
 }

@@ -71,8 +71,16 @@ final class StorageSession implements AutoCloseable {
     }
 
     void open(List<Keyspace> keyspaces) {
-        NodeRuntime runtime = contract.runtime(directory());
-        runtimes.add(runtime);
+        runtimes.add(contract.runtime(directory()));
+        open(keyspaces, runtimes.get(runtimes.size() - 1));
+    }
+
+    /** Opens a closed storage again without new lanes, whose threads would look like a leak. */
+    void openOnSameRuntime() {
+        open(KEYSPACES, runtimes.get(runtimes.size() - 1));
+    }
+
+    private void open(List<Keyspace> keyspaces, NodeRuntime runtime) {
         StorageBackend opened = factory.create(
                 contract.config(factory),
                 new FixedStorageContext(runtime, directory, keyspaces, valueBytesRequired)

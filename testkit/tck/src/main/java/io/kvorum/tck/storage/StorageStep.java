@@ -6,6 +6,7 @@ import io.kvorum.tck.search.Step;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.stream.Stream;
 
 /** A step of the storage search. {@link StorageRun} executes it. A {@code seed} selects the keys, values or ranges. */
 sealed interface StorageStep extends Step<StorageStep> {
@@ -21,7 +22,31 @@ sealed interface StorageStep extends Step<StorageStep> {
     enum Midway {
         NOTHING,
         APPLY,
-        SOURCE_FAILS
+        SOURCE_FAILS,
+        /** The load runs on another thread. It waits halfway until the next batch is applied, and then races with the writer. */
+        WRITER_CONTINUES
+    }
+
+    /** What concurrent threads read. */
+    enum Readers {
+        NONE,
+        STORAGE,
+        SNAPSHOT,
+        BOTH;
+
+        Stream<Readers> simpler() {
+            return this == BOTH
+                    ? Stream.of(NONE, STORAGE, SNAPSHOT)
+                    : Stream.of(NONE).filter(none -> this != NONE);
+        }
+    }
+
+    /** What the writer does in a race. Each includes those before it. */
+    enum Writes {
+        NONE,
+        FLUSHES,
+        DEFRAGMENTS,
+        INSTALLS
     }
 
     /** Applies batches of {@code rows} changes each. */
@@ -65,8 +90,31 @@ sealed interface StorageStep extends Step<StorageStep> {
 
     record FinishCursors() implements StorageStep {}
 
-    /** Starts threads that read the storage and a snapshot during the next steps. */
-    record StartReaders() implements StorageStep {}
+    /** Starts threads that read during the next steps. If they are running, they get a new snapshot. */
+    record StartReaders(Readers readers) implements StorageStep {
+        @Override
+        public List<StorageStep> simpler() {
+            return Stream.<StorageStep>concat(
+                            Stream.of(new OpenSnapshot()), readers.simpler().map(StartReaders::new))
+                    .toList();
+        }
+    }
+
+    /** Repeats a {@linkplain StorageRaces#round round} of steps while other threads read. */
+    record Race(Readers readers, Writes writes, int rounds) implements StorageStep {
+        @Override
+        public List<StorageStep> simpler() {
+            return Stream.<StorageStep>concat(
+                            Stream.of(Writes.values())
+                                    .takeWhile(fewer -> fewer != writes)
+                                    .map(fewer -> new Race(readers, fewer, rounds)),
+                            readers.simpler().map(fewer -> new Race(fewer, writes, rounds)))
+                    .toList();
+        }
+    }
+
+    /** From now on, the writer's calls come from changing threads. */
+    record MoveWriter() implements StorageStep {}
 
     record StopReaders() implements StorageStep {}
 
@@ -87,7 +135,7 @@ sealed interface StorageStep extends Step<StorageStep> {
     record Install() implements StorageStep {
         @Override
         public List<StorageStep> simpler() {
-            return List.of(Apply.FEW_ROWS);
+            return List.of(new Flush(true), Apply.FEW_ROWS);
         }
     }
 
@@ -104,6 +152,14 @@ sealed interface StorageStep extends Step<StorageStep> {
         @Override
         public List<StorageStep> simpler() {
             return flushed ? List.of(new Flush(true)) : List.of(new Reopen(true));
+        }
+    }
+
+    /** Closes the storage without waiting for readers, a flush or a defragmentation, as a member that halts does. */
+    record Halt() implements StorageStep {
+        @Override
+        public List<StorageStep> simpler() {
+            return List.of(new Reopen(false));
         }
     }
 
@@ -141,7 +197,7 @@ sealed interface StorageStep extends Step<StorageStep> {
 
     private static List<StorageStep> besideReaders(Sizes sizes) {
         StorageStep background = sizes.random().nextBoolean() ? new Flush(true) : new Defragment(true);
-        return List.of(new StartReaders(), apply(sizes), background, new StopReaders());
+        return List.of(new StartReaders(Readers.BOTH), apply(sizes), background, new StopReaders());
     }
 
     private static Apply deletion(Sizes sizes) {

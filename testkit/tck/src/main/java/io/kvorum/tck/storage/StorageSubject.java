@@ -3,6 +3,8 @@ package io.kvorum.tck.storage;
 import io.kvorum.spi.Bytes;
 import io.kvorum.tck.DirectoryCopy;
 import io.kvorum.tck.KilledProcess;
+import io.kvorum.tck.search.Effort;
+import io.kvorum.tck.search.Leaks;
 import io.kvorum.tck.search.Probe;
 import io.kvorum.tck.search.Search;
 import io.kvorum.tck.search.Sizes;
@@ -41,6 +43,21 @@ final class StorageSubject implements Subject<StorageStep> {
     @Override
     public List<StorageStep> steps(Sizes sizes) {
         return StorageStep.draw(sizes, contract.durable());
+    }
+
+    @Override
+    public List<List<StorageStep>> races(Effort effort) {
+        return StorageRaces.scenarios(effort, contract.durable());
+    }
+
+    @Override
+    public List<StorageStep> killedSteps(Effort effort) {
+        return StorageRaces.killedFlushes(effort);
+    }
+
+    @Override
+    public void checkLeaks(Leaks leaks) {
+        StorageLeaks.check(contract, leaks);
     }
 
     @Override

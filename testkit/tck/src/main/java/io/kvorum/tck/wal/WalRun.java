@@ -49,6 +49,14 @@ final class WalRun implements AutoCloseable {
 
     private void execute(WalStep step) {
         probe.executing(step);
+        perform(step);
+        if (readers != null) {
+            checking("WAL-4");
+            readers.awaitRound();
+        }
+    }
+
+    private void perform(WalStep step) {
         if (step instanceof WalStep.Append append) {
             append(append);
         } else if (step instanceof WalStep.AppendTooLarge) {
@@ -65,6 +73,13 @@ final class WalRun implements AutoCloseable {
         } else if (step instanceof WalStep.StartReaders) {
             stopReaders();
             readers = new ConcurrentReads(random -> read(random, 2));
+        } else if (step instanceof WalStep.Race race) {
+            elsewhere(() -> log().onSpace(state -> {}));
+            for (int round = 0; round < race.rounds(); round++) {
+                race.round(round).forEach(this::execute);
+            }
+        } else if (step instanceof WalStep.Halt) {
+            halt();
         } else if (step instanceof WalStep.StopReaders) {
             stopReaders();
         } else if (step instanceof WalStep.Reopen) {
@@ -158,6 +173,7 @@ final class WalRun implements AutoCloseable {
     }
 
     private void read(SplittableRandom random, int count) {
+        checkPositions();
         for (int i = 0; i < count; i++) {
             long first = model.released();
             int span = (int) Math.max(1, log().appendedLsn() + 2 - first);
@@ -168,8 +184,8 @@ final class WalRun implements AutoCloseable {
                         from,
                         Sizes.size(random, 3_000),
                         random.nextBoolean() ? Long.MAX_VALUE : Sizes.size(random, 1 << 20));
-            } catch (RuntimeException | AssertionError failure) {
-                // A concurrent reader may lose the race with a release.
+            } catch (IllegalArgumentException failure) {
+                // A concurrent reader may lose the race with a release. Any other exception would stop a member.
                 if (from >= model.released()) {
                     throw failure;
                 }
@@ -177,20 +193,36 @@ final class WalRun implements AutoCloseable {
         }
     }
 
+    /** In an order that holds while the writer continues. */
+    private void checkPositions() {
+        long synced = model.synced();
+        long first = log().firstLsn();
+        long durable = log().durableLsn();
+        long appended = log().appendedLsn();
+        require(
+                first <= model.released() && synced <= durable && durable <= appended && appended <= model.appended(),
+                "firstLsn() is " + first + ", durableLsn() " + durable + " and appendedLsn() " + appended + "; LSN "
+                        + synced + " was synced, and the records from LSN " + model.released() + " must be kept");
+        log().limits();
+    }
+
     private void read(long from, int maxRecords, long maxBytes) {
         // Records that are not durable yet need not be returned.
         long available = Math.min(maxRecords, model.synced() - from + 1);
         List<WalRecord> records = session.read(from, maxRecords, maxBytes);
         String call = "read(" + from + ", " + maxRecords + ", " + maxBytes + ")";
+        // A read that a release has overtaken may leave out records, but must not return wrong ones.
+        boolean overtaken = from < model.released();
         long bytes = 0;
         for (int i = 0; i < records.size(); i++) {
-            model.requireRecord(call, from + i, records.get(i));
+            model.requireRecord(call, overtaken ? records.get(i).lsn() : from + i, records.get(i));
             bytes += records.get(i).payload().length();
         }
         require(
                 records.size() <= maxRecords
                         && (bytes <= maxBytes || records.size() == 1)
-                        && records.size() >= (maxBytes == Long.MAX_VALUE ? available : Math.min(1, available)),
+                        && (overtaken
+                                || records.size() >= (maxBytes == Long.MAX_VALUE ? available : Math.min(1, available))),
                 call + " returned " + records.size() + " records with " + bytes + " bytes; LSN " + model.synced()
                         + " is synced");
     }
@@ -207,6 +239,20 @@ final class WalRun implements AutoCloseable {
     private void finishBackgroundWork() {
         stopReaders();
         awaitSync();
+    }
+
+    private void halt() {
+        awaitSync();
+        if (readers != null) {
+            readers.expectClose();
+        }
+        checking("WAL-4");
+        elsewhere(log()::close);
+        reopen();
+    }
+
+    private static void elsewhere(Runnable call) {
+        Await.result(CompletableFuture.runAsync(call, ConcurrentReads::start));
     }
 
     private void reopen() {

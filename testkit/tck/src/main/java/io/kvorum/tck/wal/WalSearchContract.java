@@ -66,4 +66,10 @@ abstract class WalSearchContract extends VolumeContract {
     void required_wal11_theSearchFindsNoViolation() {
         search.requireNoViolation("WAL-11", subject());
     }
+
+    @Test
+    @Order(0)
+    void required_wal12_theSearchFindsNoViolation() {
+        search.requireNoViolation("WAL-12", subject());
+    }
 }

@@ -8,6 +8,7 @@ import io.kvorum.spi.wal.WriteAheadLog;
 import io.kvorum.tck.Await;
 import io.kvorum.tck.FixedWalContext;
 import io.kvorum.tck.sim.disk.PowerFailures;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -102,8 +103,7 @@ final class WalSession implements AutoCloseable {
 
     private List<WalRecord> openAgain() {
         List<WalRecord> replayed = new ArrayList<>();
-        WriteAheadLog opened =
-                opener.open((lsn, type, payload) -> replayed.add(new WalRecord(lsn, type, Bytes.copyOf(payload))));
+        WriteAheadLog opened = opener.open((lsn, type, payload) -> replayed.add(consume(lsn, type, payload)));
         log = sliced ? new SlicedLog(opened) : opened;
         return replayed;
     }
@@ -126,14 +126,18 @@ final class WalSession implements AutoCloseable {
     List<WalRecord> read(long fromLsn, int maxRecords, long maxBytes) {
         List<WalRecord> records = new ArrayList<>();
         int count = log.read(
-                fromLsn,
-                maxRecords,
-                maxBytes,
-                (lsn, type, payload) -> records.add(new WalRecord(lsn, type, Bytes.copyOf(payload))));
+                fromLsn, maxRecords, maxBytes, (lsn, type, payload) -> records.add(consume(lsn, type, payload)));
         if (count != records.size()) {
             throw new AssertionError("read reported " + count + " records but delivered " + records.size());
         }
         return records;
+    }
+
+    /** Moves the buffer's position, as the member does when it decodes a record. */
+    private static WalRecord consume(long lsn, byte type, ByteBuffer payload) {
+        byte[] content = new byte[payload.remaining()];
+        payload.get(content);
+        return new WalRecord(lsn, type, Bytes.wrap(content));
     }
 
     /** Closes everything, also what a crash left behind, so that files can be deleted. */

@@ -1,5 +1,6 @@
 package io.kvorum.tck.wal;
 
+import io.kvorum.tck.search.Effort;
 import io.kvorum.tck.search.Sizes;
 import io.kvorum.tck.search.Sizes.Kind;
 import io.kvorum.tck.search.Step;
@@ -40,13 +41,45 @@ sealed interface WalStep extends Step<WalStep> {
 
     record StopReaders() implements WalStep {}
 
+    /** Appends and syncs in each round, while other threads read. */
+    record Race(boolean releases, int rounds) implements WalStep {
+        List<WalStep> round(int seed) {
+            Append append = new Append(4, 4_000, seed);
+            return List.of(append, new Sync(false), append, new Sync(true), new Release(releases ? 90 : 0));
+        }
+
+        @Override
+        public List<WalStep> simpler() {
+            return releases ? List.of(new Race(false, rounds)) : List.of();
+        }
+    }
+
     record Reopen() implements WalStep {}
+
+    /** Closes the log on another thread without waiting for readers, as a member that halts does. */
+    record Halt() implements WalStep {
+        @Override
+        public List<WalStep> simpler() {
+            return List.of(new Reopen());
+        }
+    }
 
     record Crash() implements WalStep {
         @Override
         public List<WalStep> simpler() {
             return List.of(new Reopen());
         }
+    }
+
+    /** The scenarios that precede the random ones. A race does not shrink reliably, so the simplest comes first. */
+    static List<List<WalStep>> races(Effort effort) {
+        List<List<WalStep>> races = new ArrayList<>();
+        for (boolean releases : List.of(false, true)) {
+            Race race = new Race(releases, 1 + effort.scale(150));
+            races.add(List.of(
+                    new Append(100, 200, 0), new Sync(true), new StartReaders(), race, new Read(0), new Halt()));
+        }
+        return races;
     }
 
     static List<WalStep> draw(Sizes sizes, boolean durable) {

@@ -4,6 +4,8 @@ import io.kvorum.spi.Bytes;
 import io.kvorum.spi.wal.WalCorruptionException;
 import io.kvorum.tck.DirectoryCopy;
 import io.kvorum.tck.KilledProcess;
+import io.kvorum.tck.search.Effort;
+import io.kvorum.tck.search.Leaks;
 import io.kvorum.tck.search.Probe;
 import io.kvorum.tck.search.Search;
 import io.kvorum.tck.search.Sizes;
@@ -42,6 +44,16 @@ final class WalSubject implements Subject<WalStep> {
     @Override
     public List<WalStep> steps(Sizes sizes) {
         return WalStep.draw(sizes, contract.durable());
+    }
+
+    @Override
+    public List<List<WalStep>> races(Effort effort) {
+        return WalStep.races(effort);
+    }
+
+    @Override
+    public void checkLeaks(Leaks leaks) {
+        WalLeaks.check(contract, leaks);
     }
 
     @Override

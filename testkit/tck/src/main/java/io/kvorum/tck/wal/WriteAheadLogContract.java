@@ -1,5 +1,6 @@
 package io.kvorum.tck.wal;
 
+import static io.kvorum.tck.search.Differences.requireEqual;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -38,7 +39,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * What every write-ahead log does (WAL-1 to WAL-11). Extend it, name your factory, and run it.
+ * What every write-ahead log does (WAL-1 to WAL-12). Extend it, name your factory, and run it.
  *
  * <p>An instance serves one test. The search calls {@link #factory()} for each log that it opens in a new directory.
  */
@@ -257,7 +258,7 @@ public abstract class WriteAheadLogContract extends WalSearchContract {
         assertThat(durable).isEqualTo(appended.size());
         assertThat(log.durableLsn()).isEqualTo(durable);
         List<WalRecord> replayed = durable() ? session.crashAndOpen() : session.reopen();
-        assertThat(replayed).isEqualTo(appended);
+        requireEqual(replayed, appended, "records");
     }
 
     private static long syncUntil(AtomicBoolean stop, WriteAheadLog log) {
@@ -329,7 +330,7 @@ public abstract class WriteAheadLogContract extends WalSearchContract {
             appended.addAll(session.appendMany(40, 700));
             List<WalRecord> replayed = session.crashAndOpen();
             assertThat(replayed.size()).isBetween(synced, appended.size());
-            assertThat(replayed).isEqualTo(appended.subList(0, replayed.size()));
+            requireEqual(replayed, appended.subList(0, replayed.size()), "records");
             appended = new ArrayList<>(replayed);
         }
     }
@@ -338,18 +339,20 @@ public abstract class WriteAheadLogContract extends WalSearchContract {
     void required_wal4_readGivesWhatWasAppendedFromAnyPlaceWithinBounds() {
         WriteAheadLog log = session.open();
         List<WalRecord> appended = session.appendMany(400, 150);
-        assertThat(session.read(1, Integer.MAX_VALUE, Long.MAX_VALUE)).isEqualTo(appended);
-        assertThat(session.read(400, 10, 10_000)).isEqualTo(appended.subList(399, 400));
+        requireEqual(session.read(1, Integer.MAX_VALUE, Long.MAX_VALUE), appended, "records");
+        requireEqual(session.read(400, 10, 10_000), appended.subList(399, 400), "records");
         assertThat(session.read(401, 10, 10_000)).isEmpty();
         for (int from = 1; from <= 400; from += 37) {
-            assertThat(session.read(from, 5, Long.MAX_VALUE))
-                    .isEqualTo(appended.subList(from - 1, Math.min(400, from + 4)));
+            requireEqual(
+                    session.read(from, 5, Long.MAX_VALUE),
+                    appended.subList(from - 1, Math.min(400, from + 4)),
+                    "records");
             assertThat(session.read(from, 1, 1))
                     .as("a single record may exceed the byte limit")
                     .hasSize(1);
             long bytes = appended.get(from - 1).payload().length();
             List<WalRecord> bounded = session.read(from, Integer.MAX_VALUE, bytes * 3);
-            assertThat(bounded).isEqualTo(appended.subList(from - 1, from - 1 + bounded.size()));
+            requireEqual(bounded, appended.subList(from - 1, from - 1 + bounded.size()), "records");
             assertThat(bounded.stream()
                             .mapToLong(record -> record.payload().length())
                             .sum())
@@ -368,7 +371,7 @@ public abstract class WriteAheadLogContract extends WalSearchContract {
         session.appendMany(1, 100);
         session.crash();
         assumeTrue(tearTail(session.directory()), "the test class provides no way to simulate a torn write");
-        assertThat(session.openAfterCrash()).isEqualTo(synced);
+        requireEqual(session.openAfterCrash(), synced, "records");
         assertThat(session.log().append((byte) 1, Bytes.utf8("next"))).isEqualTo(11);
         session.log().sync();
         List<WalRecord> replayed = session.crashAndOpen();
@@ -412,9 +415,7 @@ public abstract class WriteAheadLogContract extends WalSearchContract {
         }
 
         Files.write(file, content);
-        assertThat(session.openAfterCrash())
-                .as("records after the file was put back")
-                .isEqualTo(synced);
+        requireEqual(session.openAfterCrash(), synced, "records after the file was put back");
     }
 
     @Test
@@ -481,7 +482,7 @@ public abstract class WriteAheadLogContract extends WalSearchContract {
                 .isPositive();
         long last = log.appendedLsn();
         assertThat(log.sync()).isEqualTo(last);
-        assertThat(session.read(1, 20, Long.MAX_VALUE)).isEqualTo(before);
+        requireEqual(session.read(1, 20, Long.MAX_VALUE), before, "records");
         restoreSpace();
         space.await(SpaceState.OK, WAIT_SECONDS);
         assertThat(log.append((byte) 1, Bytes.utf8("room again"))).isEqualTo(last + 1);
@@ -522,11 +523,14 @@ public abstract class WriteAheadLogContract extends WalSearchContract {
             log.releaseBefore(mark);
             long highest = Math.max(mark, mark == 50 ? 100 : 0);
             assertThat(log.firstLsn()).isLessThanOrEqualTo(highest);
-            assertThat(session.read(highest, Integer.MAX_VALUE, Long.MAX_VALUE))
-                    .isEqualTo(appended.subList((int) highest - 1, 600));
+            requireEqual(
+                    session.read(highest, Integer.MAX_VALUE, Long.MAX_VALUE),
+                    appended.subList((int) highest - 1, 600),
+                    "records");
         }
         List<WalRecord> replayed = session.reopen();
-        assertThat(replayed).isNotEmpty().isEqualTo(appended.subList(600 - replayed.size(), 600));
+        assertThat(replayed).isNotEmpty();
+        requireEqual(replayed, appended.subList(600 - replayed.size(), 600), "records");
         assertThat(session.log().firstLsn()).isEqualTo(601 - replayed.size());
     }
 
@@ -558,7 +562,7 @@ public abstract class WriteAheadLogContract extends WalSearchContract {
                     (byte) 127, Bytes.wrap(new byte[(int) log.limits().recordBytesMax()])));
         }
         log.sync();
-        assertThat(session.reopen()).isEqualTo(appended);
+        requireEqual(session.reopen(), appended, "records");
     }
 
     @Test
@@ -593,6 +597,6 @@ public abstract class WriteAheadLogContract extends WalSearchContract {
 
     private static void assertBeginsWith(List<WalRecord> expected, List<WalRecord> replayed) {
         assertThat(replayed.size()).as("records replayed").isGreaterThanOrEqualTo(expected.size());
-        assertThat(replayed.subList(0, expected.size())).isEqualTo(expected);
+        requireEqual(replayed.subList(0, expected.size()), expected, "records");
     }
 }

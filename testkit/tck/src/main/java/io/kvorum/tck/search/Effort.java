@@ -1,0 +1,21 @@
+package io.kvorum.tck.search;
+
+import io.kvorum.spi.Experimental;
+
+/** How much work the search does. Fewer seeds than the default shorten its other phases too. */
+@Experimental
+public final class Effort {
+    /** Reaches each scale of {@link Sizes} with and without kills, and keeps the tests of a slow storage under two minutes. */
+    private static final int DEFAULT_SEEDS = 28;
+
+    final long firstSeed = Long.getLong("kvorum.search.seed", 1);
+    final int seeds = Integer.getInteger("kvorum.search.seeds", DEFAULT_SEEDS);
+
+    Effort() {}
+
+    /** The share of {@code repetitions} that this search runs, rounded down. It is quadratic, so that a few seeds stay quick. */
+    public int scale(int repetitions) {
+        long share = Math.min(seeds, DEFAULT_SEEDS);
+        return (int) (repetitions * share * share / (DEFAULT_SEEDS * DEFAULT_SEEDS));
+    }
+}

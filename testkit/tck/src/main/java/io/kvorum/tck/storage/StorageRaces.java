@@ -1,0 +1,113 @@
+package io.kvorum.tck.storage;
+
+import io.kvorum.tck.search.Effort;
+import io.kvorum.tck.storage.StorageStep.Apply;
+import io.kvorum.tck.storage.StorageStep.Defragment;
+import io.kvorum.tck.storage.StorageStep.Flush;
+import io.kvorum.tck.storage.StorageStep.Load;
+import io.kvorum.tck.storage.StorageStep.Midway;
+import io.kvorum.tck.storage.StorageStep.MoveWriter;
+import io.kvorum.tck.storage.StorageStep.Race;
+import io.kvorum.tck.storage.StorageStep.Readers;
+import io.kvorum.tck.storage.StorageStep.StartReaders;
+import io.kvorum.tck.storage.StorageStep.Target;
+import io.kvorum.tck.storage.StorageStep.Writes;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** The scenarios that precede the random ones. A race does not shrink reliably, so they begin with the simplest possible cause. */
+final class StorageRaces {
+    private StorageRaces() {}
+
+    static List<List<StorageStep>> scenarios(Effort effort, boolean durable) {
+        List<List<StorageStep>> scenarios = new ArrayList<>();
+        // A short search has only the scenarios that include the others.
+        if (effort.scale(10) > 0) {
+            scenarios.add(withoutReaders());
+            for (Writes writes : List.of(Writes.NONE, Writes.FLUSHES)) {
+                scenarios.add(afterWrites(new Race(Readers.STORAGE, writes, effort.scale(100))));
+                scenarios.add(afterWrites(new Race(Readers.SNAPSHOT, writes, effort.scale(100))));
+            }
+            scenarios.add(afterWrites(new Race(Readers.BOTH, Writes.DEFRAGMENTS, effort.scale(20))));
+        }
+        scenarios.add(afterWrites(new MoveWriter(), new Race(Readers.BOTH, Writes.INSTALLS, 1 + effort.scale(12))));
+        for (int i = 0; durable && i <= effort.scale(4); i++) {
+            scenarios.add(afterWrites(
+                    new MoveWriter(),
+                    new StartReaders(Readers.BOTH),
+                    new Flush(false),
+                    new Defragment(false),
+                    new StorageStep.Halt()));
+        }
+        return scenarios;
+    }
+
+    /** The races' steps one by one, so that a bug that needs no reader threads shrinks to a few of them. */
+    private static List<StorageStep> withoutReaders() {
+        List<StorageStep> steps = new ArrayList<>(afterWrites(new MoveWriter()));
+        for (Writes writes : List.of(Writes.FLUSHES, Writes.FLUSHES, Writes.FLUSHES, Writes.INSTALLS)) {
+            steps.addAll(round(new Race(Readers.NONE, writes, 1), steps.size()));
+        }
+        return steps;
+    }
+
+    /** Kills during flushes alone, so that a flush that is not atomic is not blamed on an operation that includes one. */
+    static List<StorageStep> killedFlushes(Effort effort) {
+        return IntStream.range(0, effort.scale(12))
+                .boxed()
+                .flatMap(seed -> Stream.<StorageStep>of(new Apply(1, 200, 200, 10, Target.ALL, seed), new Flush(true)))
+                .toList();
+    }
+
+    /** Many storages keep flushed and unflushed rows in different places, so readers need both. */
+    private static List<StorageStep> afterWrites(StorageStep... steps) {
+        Stream<StorageStep> writes =
+                Stream.of(new Apply(1, 400, 200, 0, Target.ALL, 1), new Flush(true), apply(2), new StorageStep.Read(0));
+        return Stream.concat(writes, Stream.of(steps)).toList();
+    }
+
+    /** One round of a race. Without threads, the writer reads in their place, so that a bug that needs no race is not blamed on one. */
+    static List<StorageStep> round(Race race, int seed) {
+        List<StorageStep> steps = new ArrayList<>(writes(race, seed));
+        if (race.readers() == Readers.NONE) {
+            steps.addAll(0, List.of(new StorageStep.OpenCursor(seed), new StorageStep.OpenCursor(~seed)));
+            steps.addAll(List.of(new StorageStep.Read(seed), new StorageStep.FinishCursors()));
+        }
+        return steps;
+    }
+
+    /** The readers get a new snapshot in each round. */
+    private static List<StorageStep> writes(Race race, int seed) {
+        StartReaders readers = new StartReaders(race.readers());
+        StorageStep read = new StorageStep.Read(seed);
+        Flush flush = new Flush(false);
+        return switch (race.writes()) {
+            case NONE -> List.of(readers);
+            case FLUSHES -> List.of(readers, apply(seed), flush, apply(~seed));
+            case DEFRAGMENTS -> List.of(readers, new Defragment(false), apply(seed), flush, new Defragment(true), read);
+            case INSTALLS ->
+                List.of(
+                        readers,
+                        new StorageStep.OpenCursor(seed),
+                        flush,
+                        new Load(300, 200, Target.ALL, Midway.WRITER_CONTINUES, seed),
+                        new Defragment(false),
+                        readers,
+                        read,
+                        apply(seed),
+                        new StorageStep.Install(),
+                        new Load(30, 200, Target.ALL, Midway.NOTHING, ~seed),
+                        flush,
+                        new StorageStep.DiscardLoad(),
+                        new StorageStep.FinishCursors(),
+                        new Defragment(true),
+                        read);
+        };
+    }
+
+    private static Apply apply(int seed) {
+        return new Apply(3, 8, 200, 20, Target.ALL, seed);
+    }
+}

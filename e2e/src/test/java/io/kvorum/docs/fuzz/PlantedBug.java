@@ -1,6 +1,7 @@
 package io.kvorum.docs.fuzz;
 
 import io.kvorum.docs.examples.SingleFilePlugin;
+import io.kvorum.docs.examples.WholeFilePlugin;
 import io.kvorum.docs.sqlite.SqlitePlugin;
 import io.kvorum.spi.KvorumPlugin;
 import java.nio.file.Path;
@@ -8,12 +9,15 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A realistic bug in the SQLite storage or in the example log.
+ * A realistic bug in the SQLite storage, or in the storage or log of a generated project.
  *
- * @param rule the rule that the search must blame
- * @param seed the first seed that finds it, where CI starts in order to save time
+ * @param rule the rule that the kit must blame
+ * @param seed the first seed that finds it, where CI starts a short search in order to save time; or {@link #FULL}
  */
 record PlantedBug(String rule, int seed, Mutant mutant) {
+    /** The bug needs the default search, with all of its repetitions and races. */
+    static final int FULL = 0;
+
     static final PlantedBug LAZY_SNAPSHOT = sqlite("STO-5", 2, "a snapshot begins at its first read")
             .edit("Reader", "return Database.number(connection, \"SELECT generation FROM state\");", "return 0;");
 
@@ -109,11 +113,15 @@ record PlantedBug(String rule, int seed, Mutant mutant) {
             log("WAL-10", 1, "the size limit is checked for each part of a payload")
                     .edit("SingleFileLog", "length += part.length();", "length = Math.max(length, part.length());"));
 
-    private static PlantedBug sqlite(String rule, int seed, String name) {
+    static PlantedBug sqlite(String rule, int seed, String name) {
         return of(rule, seed, name, SqlitePlugin.class);
     }
 
-    private static PlantedBug log(String rule, int seed, String name) {
+    static PlantedBug wholeFile(String rule, int seed, String name) {
+        return of(rule, seed, name, WholeFilePlugin.class);
+    }
+
+    static PlantedBug log(String rule, int seed, String name) {
         return of(rule, seed, name, SingleFilePlugin.class);
     }
 
@@ -121,9 +129,10 @@ record PlantedBug(String rule, int seed, Mutant mutant) {
         return new PlantedBug(rule, seed, new Mutant(name, plugin, Map.of()));
     }
 
-    private PlantedBug edit(String className, String... pairs) {
+    PlantedBug edit(String className, String... pairs) {
         Path file = Path.of("src/test/java", mutant.plugin().getPackageName().replace('.', '/'), className + ".java");
-        return new PlantedBug(rule, seed, new Mutant(mutant.name(), mutant.plugin(), Map.of(file, List.of(pairs))));
+        return new PlantedBug(
+                rule, seed, mutant.and(new Mutant(mutant.name(), mutant.plugin(), Map.of(file, List.of(pairs)))));
     }
 
     /** The name of the plug-in's contract test. */

@@ -20,7 +20,7 @@ import org.junit.platform.testkit.engine.EngineTestKit;
 
 /**
  * The contract kit finds each {@link PlantedBug}, and blames the right rule. With {@code -Dkvorum.planted.fromStart=true}, each search
- * starts at seed 1, as in a generated project. {@code -Dkvorum.planted.only=REGEX} selects bugs by name.
+ * is the default one, as in a generated project. {@code -Dkvorum.planted.only=REGEX} selects bugs by name.
  */
 @Tag("deep")
 final class PlantedStorageBugsTest {
@@ -29,20 +29,22 @@ final class PlantedStorageBugsTest {
 
     static Stream<PlantedBug> bugs() {
         String only = System.getProperty("kvorum.planted.only", "");
-        return PlantedBug.ALL.stream().filter(bug -> bug.toString().matches(".*(" + only + ").*"));
+        return Stream.concat(PlantedBug.ALL.stream(), UsageBugs.ALL.stream())
+                .filter(bug -> bug.toString().matches(".*(" + only + ").*"));
     }
 
     @ParameterizedTest
     @MethodSource("bugs")
     void theSearchBlamesTheRightRule(PlantedBug bug) throws Exception {
-        List<String> failures = failures(bug, ".*theSearchFindsNoViolation.*");
+        List<String> failures =
+                failures(bug, bug.rule().equals("STO-16") ? ".*sto16.*" : ".*theSearchFindsNoViolation.*");
 
         System.out.println(bug + "\n" + failures);
-        assertThat(failures)
-                .singleElement()
-                .asString()
-                .startsWith(bug.rule() + " does not hold")
-                .contains("-Dkvorum.search.seed=");
+        assertThat(failures).singleElement().asString().startsWith(bug.rule() + " does not hold");
+        // Leaks and statistics have no steps.
+        if (!List.of("STO-15", "STO-16", "WAL-12").contains(bug.rule())) {
+            assertThat(failures.get(0)).contains("-Dkvorum.search.seed=");
+        }
     }
 
     @Test
@@ -61,10 +63,14 @@ final class PlantedStorageBugsTest {
         try {
             // The kit's child processes need the bug too.
             System.setProperty("java.class.path", classes + File.pathSeparator + System.getProperty("java.class.path"));
-            System.setProperty(
-                    "kvorum.search.seed", "" + (Boolean.getBoolean("kvorum.planted.fromStart") ? 1 : bug.seed()));
-            // The default number, without the time limit, which would make the result depend on the machine.
-            System.setProperty("kvorum.search.seeds", "84");
+            if (bug.seed() == PlantedBug.FULL || Boolean.getBoolean("kvorum.planted.fromStart")) {
+                System.clearProperty("kvorum.search.seed");
+                System.clearProperty("kvorum.search.seeds");
+            } else {
+                System.setProperty("kvorum.search.seed", "" + bug.seed());
+                // A kill does not repeat exactly, so it may take further seeds.
+                System.setProperty("kvorum.search.seeds", "10");
+            }
             return EngineTestKit.engine("junit-jupiter")
                     .selectors(selectClass(contract))
                     .filters(selected)

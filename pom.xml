@@ -75,6 +75,11 @@
     <module>simulation</module>
     <module>races</module>
     <module>e2e</module>
+
+    <module>benchmarks/harness</module>
+    <module>benchmarks/workload-tool</module>
+    <module>benchmarks/comparisons</module>
+    <module>benchmarks/plugin-report</module>
     <module>benchmarks</module>
   </modules>
 
@@ -380,6 +385,26 @@
       <dependency>
         <groupId>io.kvorum</groupId>
         <artifactId>kvorum-benchmarks</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.kvorum</groupId>
+        <artifactId>kvorum-benchmarks-harness</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.kvorum</groupId>
+        <artifactId>kvorum-benchmarks-workload</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.kvorum</groupId>
+        <artifactId>kvorum-benchmarks-comparisons</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.kvorum</groupId>
+        <artifactId>kvorum-benchmarks-report</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

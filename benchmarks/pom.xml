@@ -11,13 +11,58 @@
   </parent>
   <artifactId>kvorum-benchmarks</artifactId>
   <name>Kvorum benchmarks</name>
-  <description>Measurements: JMH for apply and storage, and a load driver that speaks to any etcd endpoint.</description>
+  <description>All benchmark tools in one jar: the workload tool, the plug-in report and the comparisons with etcd.</description>
 
   <properties>
     <kvorum.module.name>io.kvorum.benchmarks</kvorum.module.name>
   </properties>
 
   <dependencies>
+    <!-- Provided, because the jar contains them. Their libraries must therefore be listed here too -->
+    <dependency>
+      <groupId>io.kvorum</groupId>
+      <artifactId>kvorum-benchmarks-harness</artifactId>
+      <scope>provided</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.kvorum</groupId>
+      <artifactId>kvorum-benchmarks-workload</artifactId>
+      <scope>provided</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.kvorum</groupId>
+      <artifactId>kvorum-benchmarks-comparisons</artifactId>
+      <scope>provided</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.kvorum</groupId>
+      <artifactId>kvorum-benchmarks-report</artifactId>
+      <scope>provided</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <dependency>
       <groupId>com.github.ben-manes.caffeine</groupId>
       <artifactId>caffeine</artifactId>
@@ -110,24 +155,18 @@
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
     </dependency>
-    <dependency>
-      <groupId>io.kvorum</groupId>
-      <artifactId>kvorum-member</artifactId>
-      <version>${project.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <!-- The plug-in report gets these two from the test class path of the plug-in's project -->
+    <!-- The CA, the runtime and the proxy for benchmarks/compare and benchmarks/jmh -->
     <dependency>
       <groupId>io.kvorum</groupId>
       <artifactId>kvorum-tck</artifactId>
       <scope>provided</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
-    <dependency>
-      <groupId>io.kvorum</groupId>
-      <artifactId>kvorum-simulation</artifactId>
-      <scope>provided</scope>
-    </dependency>
-    <!-- For PeerProxy, which needs only the JDK -->
     <dependency>
       <groupId>io.kvorum</groupId>
       <artifactId>kvorum-testing</artifactId>
@@ -139,6 +178,11 @@
           <artifactId>*</artifactId>
         </exclusion>
       </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>com.tngtech.archunit</groupId>
+      <artifactId>archunit-junit5</artifactId>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>
@@ -153,49 +197,26 @@
   </dependencies>
 
   <build>
-    <resources>
-      <resource>
-        <directory>src/main/resources</directory>
-      </resource>
-      <!-- The plug-in report quotes the rules, and runs without the contract kit -->
-      <resource>
-        <directory>../testkit/tck/src/main/resources/io/kvorum/tck</directory>
-        <targetPath>io/kvorum/benchmarks/report</targetPath>
-      </resource>
-    </resources>
     <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-compiler-plugin</artifactId>
-        <configuration>
-          <annotationProcessorPaths>
-            <path>
-              <groupId>org.openjdk.jmh</groupId>
-              <artifactId>jmh-generator-annprocess</artifactId>
-              <version>${jmh.version}</version>
-            </path>
-          </annotationProcessorPaths>
-        </configuration>
-      </plugin>
-      <!-- Records the commit for the plug-in report. The file stays empty without Git or outside a clone -->
+      <!-- Generated projects copy only this jar. The modules have no jars yet if the build ends before the phase package -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-antrun-plugin</artifactId>
         <executions>
           <execution>
-            <id>commit</id>
-            <phase>process-resources</phase>
+            <id>modules</id>
+            <phase>compile</phase>
             <goals>
               <goal>run</goal>
             </goals>
             <configuration>
               <target>
-                <exec executable="git" dir="${project.basedir}/.." failifexecutionfails="false" outputproperty="commit"
-                      errorproperty="git.error" resultproperty="git.status">
-                  <arg line="--git-dir=.git describe --always --dirty --abbrev=12 --exclude=*"/>
-                </exec>
-                <property name="commit" value=""/>
-                <echo file="${project.build.outputDirectory}/io/kvorum/benchmarks/report/commit.txt" message="${commit}"/>
+                <sync todir="${project.build.outputDirectory}" overwrite="true">
+                  <fileset dir="harness/target/classes"/>
+                  <fileset dir="workload-tool/target/classes"/>
+                  <fileset dir="comparisons/target/classes"/>
+                  <fileset dir="plugin-report/target/classes"/>
+                </sync>
               </target>
             </configuration>
           </execution>
@@ -217,7 +238,6 @@
               <outputDirectory>${project.build.directory}/lib</outputDirectory>
             </configuration>
           </execution>
-          <!-- The CA and the proxy for benchmarks/compare -->
           <execution>
             <id>test-kit</id>
             <phase>package</phase>

@@ -252,6 +252,26 @@
       </dependency>
       <dependency>
         <groupId>io.kvorum</groupId>
+        <artifactId>kvorum-benchmarks-harness</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.kvorum</groupId>
+        <artifactId>kvorum-benchmarks-workload</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.kvorum</groupId>
+        <artifactId>kvorum-benchmarks-comparisons</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.kvorum</groupId>
+        <artifactId>kvorum-benchmarks-report</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.kvorum</groupId>
         <artifactId>kvorum-simulation</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -1,4 +1,4 @@
-package io.kvorum.benchmarks.server;
+package io.kvorum.benchmarks;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;

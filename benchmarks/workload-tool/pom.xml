@@ -1,0 +1,95 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>io.kvorum</groupId>
+    <artifactId>kvorum-parent</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+  <artifactId>kvorum-benchmarks-workload</artifactId>
+  <name>Kvorum workload tool</name>
+  <description>Records the traffic of an etcd or Kvorum, checks another server against it, and replays it as load.</description>
+
+  <properties>
+    <kvorum.module.name>io.kvorum.benchmarks.workload</kvorum.module.name>
+  </properties>
+
+  <dependencies>
+    <dependency>
+      <groupId>io.kvorum</groupId>
+      <artifactId>kvorum-benchmarks-harness</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.kvorum</groupId>
+      <artifactId>kvorum-client</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.kvorum</groupId>
+      <artifactId>kvorum-archive</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.kvorum</groupId>
+      <artifactId>kvorum-state</artifactId>
+    </dependency>
+    <!-- To convert backups and archives to recordings -->
+    <dependency>
+      <groupId>io.kvorum</groupId>
+      <artifactId>kvorum-server</artifactId>
+      <exclusions>
+        <exclusion>
+          <groupId>ch.qos.logback</groupId>
+          <artifactId>logback-classic</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>org.slf4j</groupId>
+          <artifactId>jul-to-slf4j</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.kvorum</groupId>
+      <artifactId>kvorum-storage-mapdb</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.netty</groupId>
+      <artifactId>netty-codec-http2</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.kvorum</groupId>
+      <artifactId>kvorum-tck</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.kvorum</groupId>
+      <artifactId>kvorum-testing</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.kvorum</groupId>
+      <artifactId>kvorum-member</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.junit.jupiter</groupId>
+      <artifactId>junit-jupiter</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.assertj</groupId>
+      <artifactId>assertj-core</artifactId>
+      <scope>test</scope>
+    </dependency>
+  </dependencies>
+</project>

@@ -53,7 +53,7 @@ final class RunningCluster implements Target, AutoCloseable {
     RunningCluster(Options options, Scenario scenario) {
         this.options = options;
         prefix = options.prefix + UUID.randomUUID() + "/";
-        client = new StoreClient(options.connection.builders());
+        client = new StoreClient(options.connection::open);
         try {
             logIn();
             StatusResponse status = client.on(StoreClient.Connection.CONTROL).status();

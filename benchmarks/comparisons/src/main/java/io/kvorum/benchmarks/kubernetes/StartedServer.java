@@ -1,7 +1,6 @@
 package io.kvorum.benchmarks.kubernetes;
 
 import com.google.common.base.Preconditions;
-import io.kvorum.benchmarks.load.LoadConnections;
 import io.kvorum.benchmarks.server.MeasuredMember;
 import io.kvorum.benchmarks.server.MeasuredServer;
 import io.kvorum.benchmarks.server.ServerCommand;
@@ -42,17 +41,13 @@ final class StartedServer implements Target, AutoCloseable {
             throw failure;
         }
         member = server.members().get(0);
-        client = connect();
-    }
-
-    private StoreClient connect() {
-        return new StoreClient(connection -> LoadConnections.builder(member.address()));
+        client = new StoreClient(server::connect);
     }
 
     /** Ends the watches of earlier runs. */
     void reconnect() {
         client.close();
-        client = connect();
+        client = new StoreClient(server::connect);
     }
 
     MeasuredServer processes() {

@@ -4,7 +4,6 @@ import io.grpc.Channel;
 import io.grpc.ClientInterceptor;
 import io.grpc.ClientInterceptors;
 import io.grpc.Status;
-import io.grpc.netty.NettyChannelBuilder;
 import io.kvorum.benchmarks.load.BlockingClient;
 import io.kvorum.benchmarks.load.LoadConnections;
 import java.util.List;
@@ -33,9 +32,9 @@ final class StoreClient implements AutoCloseable {
     private final LoadConnections connections;
     private volatile @Nullable ClientInterceptor token;
 
-    /** @param builders the address and the security settings of each connection, by its number */
-    StoreClient(IntFunction<NettyChannelBuilder> builders) {
-        connections = new LoadConnections(CONNECTIONS.size(), builders);
+    /** @param connector opens a given number of connections */
+    StoreClient(IntFunction<LoadConnections> connector) {
+        connections = connector.apply(CONNECTIONS.size());
     }
 
     /** Whether the status indicates an overloaded or temporarily unavailable store. */

@@ -13,6 +13,7 @@ import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.netty.NettyChannelBuilder;
+import io.kvorum.benchmarks.load.LoadConnections;
 import io.kvorum.benchmarks.usage.Usage;
 import io.kvorum.server.Kvorum;
 import java.io.PrintWriter;
@@ -89,8 +90,8 @@ final class LoadRunTest {
 
     private StoreClient connect(ClientInterceptor... faults) {
         String target = "dns:///" + URI.create(member.clientEndpoint()).getAuthority();
-        return new StoreClient(
-                i -> NettyChannelBuilder.forTarget(target).usePlaintext().intercept(faults));
+        return new StoreClient(count -> new LoadConnections(
+                count, i -> NettyChannelBuilder.forTarget(target).usePlaintext().intercept(faults)));
     }
 
     private static Scenario scenario(String... options) {

@@ -76,6 +76,18 @@ final class RunningClusterTest {
     }
 
     @Test
+    void aMemberOnAUnixSocketIsMeasured() throws Exception {
+        String url = "unix://" + directory.resolve("s");
+        try (Kvorum unused = member().setting("listen-client-urls", "http://127.0.0.1:0," + url)
+                .setting("advertise-client-urls", "http://127.0.0.1:0")
+                .start()) {
+            assertThat(run(url, "--nodes=5", "--seconds=0.2"))
+                    .as(printed.toString())
+                    .isZero();
+        }
+    }
+
+    @Test
     void aRunThatDoesNotFitTheQuotaWritesNothing() throws Exception {
         try (Kvorum member = member().setting("quota-backend-bytes", "10000000").start()) {
             assertThat(run(member.clientEndpoint(), "--nodes=100")).isEqualTo(1);

@@ -76,7 +76,7 @@ public final class LoadConnections implements AutoCloseable {
         return ready.isEmpty() ? of(turn) : ready.get(turn % ready.size());
     }
 
-    public static NettyChannelBuilder builder(ClientAddress address) {
+    private static NettyChannelBuilder builder(ClientAddress address) {
         NettyChannelBuilder builder =
                 NettyChannelBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), address.port()));
         if (!address.tls()) {

@@ -2,7 +2,6 @@ package io.kvorum.benchmarks.endpoint;
 
 import com.google.common.base.Preconditions;
 import io.grpc.netty.GrpcSslContexts;
-import io.grpc.netty.NettyChannelBuilder;
 import io.kvorum.api.etcdserverpb.AuthenticateRequest;
 import io.kvorum.benchmarks.load.LoadConnections;
 import io.kvorum.client.http2.PemFiles;
@@ -12,7 +11,6 @@ import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.IntFunction;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -87,14 +85,13 @@ public final class EndpointOptions {
     /** Makes at least one connection to each endpoint. */
     public Endpoint connect(int connections) {
         address(0);
-        int count = Math.max(connections, urls.size());
-        return new Endpoint(
-                new LoadConnections(count, builders(), i -> address(i).isUnixSocket()), login());
+        return new Endpoint(open(Math.max(connections, urls.size())), login());
     }
 
-    /** Returns the address and the security settings of each connection, by its number. */
-    public IntFunction<NettyChannelBuilder> builders() {
-        return connection -> address(connection).channelBuilder();
+    /** Opens connections that do not log in. */
+    public LoadConnections open(int count) {
+        return new LoadConnections(
+                count, i -> address(i).channelBuilder(), i -> address(i).isUnixSocket());
     }
 
     /** Empty without {@code --user}. */

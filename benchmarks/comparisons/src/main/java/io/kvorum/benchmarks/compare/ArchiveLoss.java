@@ -27,11 +27,6 @@ import java.util.concurrent.TimeUnit;
  */
 record ArchiveLoss(long keys, double warmupSeconds) implements Trial {
     @Override
-    public String name() {
-        return "archive-loss";
-    }
-
-    @Override
     public List<Result> measure(ServerCommand command, PrintWriter progress) throws InterruptedException {
         try (MeasuredServer server =
                 command.withArguments("--archive={dir}/../archive").start()) {
@@ -39,8 +34,8 @@ record ArchiveLoss(long keys, double warmupSeconds) implements Trial {
             for (MeasuredMember member : server.members()) {
                 member.awaitEnd();
             }
-            return List.of(
-                    new Result(name(), Map.of(Figure.LOST, (double) (killedMilliseconds - archivedUntil(server)))));
+            return List.of(new Result(
+                    "archive-loss", Map.of(Figure.LOST, (double) (killedMilliseconds - archivedUntil(server)))));
         }
     }
 

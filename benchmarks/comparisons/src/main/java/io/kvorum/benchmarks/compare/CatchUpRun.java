@@ -1,11 +1,7 @@
 package io.kvorum.benchmarks.compare;
 
-import static io.kvorum.benchmarks.result.Comparison.median;
-import static io.kvorum.benchmarks.result.Table.number;
 
 import com.google.common.base.Preconditions;
-import com.google.common.base.Splitter;
-import com.google.common.collect.Lists;
 import io.kvorum.benchmarks.load.BlockingClient;
 import io.kvorum.benchmarks.load.Driver;
 import io.kvorum.benchmarks.load.LoadConnections;
@@ -13,14 +9,11 @@ import io.kvorum.benchmarks.load.Measurement;
 import io.kvorum.benchmarks.load.Workload;
 import io.kvorum.benchmarks.result.Figure;
 import io.kvorum.benchmarks.result.Rounds;
-import io.kvorum.benchmarks.result.Table;
 import io.kvorum.benchmarks.result.Trial;
 import io.kvorum.benchmarks.server.MeasuredMember;
 import io.kvorum.benchmarks.server.MeasuredServer;
 import java.io.PrintWriter;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -47,7 +40,6 @@ public final class CatchUpRun implements Rounds.Step<MeasuredServer> {
     private final int valueBytes;
     private final double secondsBefore;
     private final PrintWriter progress;
-    private final Map<String, List<Result>> results = new LinkedHashMap<>();
     private final Map<String, Long> restedAt = new HashMap<>();
 
     /**
@@ -59,10 +51,6 @@ public final class CatchUpRun implements Rounds.Step<MeasuredServer> {
      * @param snapshotsSent by the leader meanwhile, as its metrics tell; 0 means that the log was enough
      */
     public record Result(Measurement fill, Measurement before, Measurement during, long snapshotsSent) {
-
-        private double p99Growth() {
-            return during.milliseconds(99) / before.milliseconds(99);
-        }
 
         public long failures() {
             return fill.failures() + before.failures() + during.failures();
@@ -81,14 +69,27 @@ public final class CatchUpRun implements Rounds.Step<MeasuredServer> {
 
     @Override
     public List<Trial.Result> measure(MeasuredServer server, int round) throws InterruptedException {
-        Measurement during = run(server).during();
-        return List.of(new Trial.Result(
-                "catch-up", Map.of(Figure.TAKEN, during.seconds(), Figure.P99, during.milliseconds(99))));
+        String missed = restedAt.containsKey(server.name()) ? "catch-up, missed puts" : "catch-up, fill";
+        Result result = run(server);
+        Map<Figure, Double> during = figures(result.during);
+        during.put(Figure.P99_GROWN, result.during.milliseconds(99) / result.before.milliseconds(99));
+        during.put(Figure.SNAPSHOTS, (double) result.snapshotsSent);
+        return List.of(
+                new Trial.Result(missed, figures(result.fill)),
+                new Trial.Result("catch-up, before", figures(result.before)),
+                new Trial.Result("catch-up", during));
+    }
+
+    private static Map<Figure, Double> figures(Measurement puts) {
+        Map<Figure, Double> figures =
+                Figure.of(puts, Figure.RATE, Figure.P99, Figure.P999, Figure.FAILURES, Figure.STOLEN, Figure.OTHERS);
+        figures.put(Figure.TAKEN, puts.seconds());
+        return figures;
     }
 
     /** Another round begins with the store that the one before has left. */
     public Result run(MeasuredServer server) throws InterruptedException {
-        boolean filled = results.containsKey(server.name());
+        boolean filled = restedAt.containsKey(server.name());
         if (filled) {
             TimeUnit.NANOSECONDS.sleep(restedAt.get(server.name()) - System.nanoTime());
         }
@@ -112,11 +113,9 @@ public final class CatchUpRun implements Rounds.Step<MeasuredServer> {
                     new Driver(connections, server.pids()).openLoop(puts, PUTS_PER_SECOND, n -> !caughtUp.isDone());
             Preconditions.checkState(
                     caughtUp.join(), "a member of %s exited, or did not catch up in time", server.name());
-            Result result = new Result(fill, before, during, snapshotsSent(leader) - sentBefore);
 
-            results.computeIfAbsent(server.name(), name -> new ArrayList<>()).add(result);
             restedAt.put(server.name(), System.nanoTime() + TimeUnit.SECONDS.toNanos(REST_SECONDS));
-            return result;
+            return new Result(fill, before, during, snapshotsSent(leader) - sentBefore);
         }
     }
 
@@ -127,38 +126,5 @@ public final class CatchUpRun implements Rounds.Step<MeasuredServer> {
                 .filter(line -> line.startsWith(SNAPSHOTS_SENT))
                 .mapToLong(line -> (long) Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1)))
                 .sum();
-    }
-
-    /** A table in Markdown: one line per server, medians over its rounds. */
-    String table() {
-        String headings =
-                "server|rounds|stored MiB|filled in s|caught up in s|snapshots|puts/s|p99 before ms|p99 during ms|during / before|p99.9 before|p99.9 during|failures|stolen, others before; during";
-        Table table = Table.of("", Splitter.on('|').splitToList(headings));
-        results.forEach((server, rounds) -> table.add(
-                server,
-                rounds.size(),
-                number(storeMebibytes, 0),
-                number(rounds.get(0).fill().seconds(), 0),
-                number(median(rounds, result -> result.during().seconds()), 1),
-                rounds.stream().mapToLong(Result::snapshotsSent).sum(),
-                PUTS_PER_SECOND,
-                latencies(rounds, 99),
-                number(median(rounds, Result::p99Growth), 2),
-                latencies(rounds, 99.9),
-                rounds.stream().mapToLong(Result::failures).sum(),
-                noise(Lists.transform(rounds, Result::before)) + "; "
-                        + noise(Lists.transform(rounds, Result::during))));
-        return table.markdown();
-    }
-
-    private static List<String> latencies(List<Result> rounds, double percentile) {
-        return List.of(
-                number(median(rounds, result -> result.before().milliseconds(percentile)), 2),
-                number(median(rounds, result -> result.during().milliseconds(percentile)), 2));
-    }
-
-    private static String noise(List<Measurement> rounds) {
-        return number(median(rounds, Measurement::stolenPercent), 0) + ", "
-                + number(median(rounds, Measurement::othersPercent), 0) + " %";
     }
 }

@@ -1,6 +1,8 @@
 package io.kvorum.benchmarks.compare;
 
+import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Iterables;
+import com.google.common.collect.Maps;
 import com.google.common.io.Closer;
 import io.kvorum.benchmarks.load.EmptyServer;
 import io.kvorum.benchmarks.load.Workload;
@@ -21,7 +23,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
-import java.util.function.Function;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -238,7 +239,7 @@ final class Compare implements Callable<Integer> {
         public Iterator<String> iterator() {
             return Stream.concat(
                             SteadyWorkload.all(1, 1, false).stream().map(SteadyWorkload::name),
-                            new Compare().trials().stream().map(Trial::name))
+                            new Compare().trials().keySet().stream())
                     .iterator();
         }
     }
@@ -283,12 +284,15 @@ final class Compare implements Callable<Integer> {
     private void measureWorkloads(List<ServerCommand> commands) throws InterruptedException, IOException {
         List<String> names = workloads != null ? workloads : members == 1 ? USUAL : USUAL_FOR_CLUSTERS;
         requireKnown("workload", names, new WorkloadNames());
-        List<Trial> trials = chosen(names, trials(), Trial::name);
-        trials.forEach(trial ->
-                require(trial.membersMin() <= members, trial.name() + " needs --members=" + trial.membersMin()));
+        Map<String, Trial> known = trials();
+        Maps.filterKeys(known, names::contains)
+                .forEach((name, trial) ->
+                        require(trial.membersMin() <= members, name + " needs --members=" + trial.membersMin()));
+        List<Trial> trials =
+                names.stream().filter(known::containsKey).map(known::get).toList();
         List<Goal> targets = Goal.of(members, Runtime.version().feature());
         List<SteadyWorkload> all = SteadyWorkload.all(keys, bulkKeys, leaderOnly);
-        List<SteadyWorkload> steady = chosen(names, all, SteadyWorkload::name);
+        List<SteadyWorkload> steady = chosen(names, all);
         if (!steady.isEmpty() || growth) {
             List<ServerCommand> measured = new ArrayList<>(commands);
             if (!withoutEmptyCall && members == 1) {
@@ -299,8 +303,7 @@ final class Compare implements Callable<Integer> {
                         new SteadyRounds(steady, new Rounds<>(start(measured, running), progress), rounds, seconds);
                 Comparison comparison = turns.run(warmup);
                 if (growth) {
-                    List<SteadyWorkload> growing =
-                            chosen(List.of(SteadyWorkload.MANY_PUTS, SteadyWorkload.BULK), all, SteadyWorkload::name);
+                    List<SteadyWorkload> growing = chosen(List.of(SteadyWorkload.MANY_PUTS, SteadyWorkload.BULK), all);
                     turns.grow(growing.get(0), growing.get(1));
                 }
                 String table = baseline ? new BaselineReport(comparison).table() : comparison.table();
@@ -318,13 +321,12 @@ final class Compare implements Callable<Integer> {
     }
 
     private void measureFaults(List<MeasuredServer> running) throws InterruptedException, IOException {
-        Rounds<MeasuredServer> turns = new Rounds<>(running, progress);
         if (failoverRounds > 0) {
             for (MeasuredServer server : running) {
                 server.drive(Workload.puts(6, 3, 1_000), Long.MAX_VALUE, warmup);
             }
             Failover failover = new Failover(electionTimeoutMilliseconds, freeze, failoverPlot != null);
-            turns.run(failoverRounds, List.of(failover));
+            new Rounds<>(running, progress).run(failoverRounds, List.of(failover));
             System.out.print(failover.table());
             if (failoverPlot != null) {
                 Files.writeString(failoverPlot, failover.svg());
@@ -333,11 +335,14 @@ final class Compare implements Callable<Integer> {
         if (catchUpMebibytes > 0) {
             Workload fill = Workload.largeFill(CATCH_UP_VALUE_BYTES);
             CatchUpRun catchUp = new CatchUpRun(catchUpMebibytes, fill, CATCH_UP_VALUE_BYTES, seconds, progress);
-            turns.run(rounds, List.of(catchUp));
-            System.out.print(catchUp.table());
+            System.out.print(new Rounds<>(running, progress)
+                    .run(rounds, List.of(catchUp))
+                    .figures());
         }
         if (slowSyncMilliseconds > 0) {
-            System.out.print(new SlowMember(Duration.ofMillis(slowSyncMilliseconds), warmup, seconds).table(running));
+            SlowMember slow = new SlowMember(Duration.ofMillis(slowSyncMilliseconds), warmup, seconds);
+            System.out.print(
+                    new Rounds<>(running, progress).run(1, List.of(slow)).table());
         }
     }
 
@@ -403,32 +408,33 @@ final class Compare implements Callable<Integer> {
         }
     }
 
-    private List<Trial> trials() {
+    private Map<String, Trial> trials() {
         LoadGenerator generator = etcdBenchmark == null
                 ? new LoadGenerator.BuiltIn(keys, scale)
                 : new EtcdBenchmark(etcdBenchmark, keys, scale);
-        return List.of(
-                new FirstMinutes(generator, scenarios),
-                new GrowingStore(storeKeys, seconds),
-                new ColdStart("cold", keys, 60_000, 4),
-                new ColdStart(ColdStart.AT_ONCE, keys, 60_000, 0),
-                YoungServer.of("young", YoungServer.KINDS, keys, seconds),
-                YoungServer.of("young-put1", List.of("put1"), keys, seconds),
-                new Footprint(),
-                new RollingRestart(warmup, 3),
-                new Waiters(10_000),
-                new ArchiveLoss(keys, warmup),
-                new KeyHash(1_000_000),
-                new FullStore(FullStore.Work.SNAPSHOT, 1024, 10),
-                new FullStore(FullStore.Work.DEFRAGMENTATION, 1024, 10),
-                new LeaseExpiry(leases, expirySeconds),
-                new RenewingLeases(leases, expirySeconds));
+        return ImmutableMap.<String, Trial>builder()
+                .put(FirstMinutes.NAME, new FirstMinutes(generator, scenarios))
+                .put("store", new GrowingStore(storeKeys, seconds))
+                .put("cold", new ColdStart("cold", keys, 60_000, 4))
+                .put(ColdStart.AT_ONCE, new ColdStart(ColdStart.AT_ONCE, keys, 60_000, 0))
+                .put("young", YoungServer.of(YoungServer.KINDS, keys, seconds))
+                .put("young-put1", YoungServer.of(List.of("put1"), keys, seconds))
+                .put("footprint", new Footprint())
+                .put("rolling-restart", new RollingRestart(warmup, 3))
+                .put("waiters", new Waiters(10_000))
+                .put("archive-loss", new ArchiveLoss(keys, warmup))
+                .put("hashkv", new KeyHash(1_000_000))
+                .put("snapshot", new FullStore(FullStore.Work.SNAPSHOT, 1024, 10))
+                .put("defrag", new FullStore(FullStore.Work.DEFRAGMENTATION, 1024, 10))
+                .put("lease-expiry", new LeaseExpiry(leases, expirySeconds))
+                .put("lease-renewal", new RenewingLeases(leases, expirySeconds))
+                .buildOrThrow();
     }
 
     /** In the order in which they were asked for. */
-    private static <T> List<T> chosen(List<String> names, List<T> all, Function<T, String> nameOf) {
+    private static List<SteadyWorkload> chosen(List<String> names, List<SteadyWorkload> all) {
         return names.stream()
-                .flatMap(name -> all.stream().filter(one -> nameOf.apply(one).equals(name)))
+                .flatMap(name -> all.stream().filter(one -> one.name().equals(name)))
                 .toList();
     }
 

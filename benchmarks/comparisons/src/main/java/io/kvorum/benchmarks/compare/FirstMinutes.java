@@ -66,11 +66,6 @@ record FirstMinutes(LoadGenerator generator, List<Scenario> scenarios) implement
     }
 
     @Override
-    public String name() {
-        return NAME;
-    }
-
-    @Override
     public void prepare(ServerCommand command) throws InterruptedException {
         generator.warmUp(command);
     }

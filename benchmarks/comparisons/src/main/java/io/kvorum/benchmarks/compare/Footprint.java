@@ -1,8 +1,5 @@
 package io.kvorum.benchmarks.compare;
 
-
-import io.kvorum.benchmarks.load.Driver;
-import io.kvorum.benchmarks.load.LoadConnections;
 import io.kvorum.benchmarks.load.Workload;
 import io.kvorum.benchmarks.result.Figure;
 import io.kvorum.benchmarks.result.Trial;
@@ -24,11 +21,6 @@ final class Footprint implements Trial {
     private static final int LOAD_SECONDS_MAX = 3600;
 
     @Override
-    public String name() {
-        return "footprint";
-    }
-
-    @Override
     public List<Result> measure(ServerCommand command, PrintWriter progress) throws InterruptedException {
         Result idle;
         Result afterPuts;
@@ -45,9 +37,7 @@ final class Footprint implements Trial {
 
     private static Result after(String workload, MeasuredServer server, Workload puts, long count)
             throws InterruptedException {
-        try (LoadConnections connections = server.connect(puts.connections())) {
-            new Driver(connections, server.pids()).closedLoop(puts, count, LOAD_SECONDS_MAX);
-            return new Result(workload, Figure.memory(server.pids()));
-        }
+        server.drive(puts, count, LOAD_SECONDS_MAX);
+        return new Result(workload, Figure.memory(server.pids()));
     }
 }

@@ -4,6 +4,7 @@ import io.kvorum.benchmarks.load.BlockingClient;
 import io.kvorum.benchmarks.load.Driver;
 import io.kvorum.benchmarks.load.LoadConnections;
 import io.kvorum.benchmarks.load.Measurement;
+import io.kvorum.benchmarks.load.RawCalls;
 import io.kvorum.benchmarks.load.Workload;
 import io.kvorum.benchmarks.result.Figure;
 import io.kvorum.benchmarks.server.MeasuredServer;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -30,8 +32,7 @@ record FullStore(Work work, int storeMebibytes, double quietSeconds) implements 
         DEFRAGMENTATION
     }
 
-    @Override
-    public String name() {
+    private String name() {
         return work == Work.SNAPSHOT ? "snapshot" : "defrag";
     }
 
@@ -61,7 +62,9 @@ record FullStore(Work work, int storeMebibytes, double quietSeconds) implements 
     private double work(BlockingClient maintenance) {
         long begun = System.nanoTime();
         if (work == Work.SNAPSHOT) {
-            return Figure.mebibytes(maintenance.snapshot()) / ((System.nanoTime() - begun) / 1e9);
+            LongAdder bytes = new LongAdder();
+            maintenance.stream(RawCalls.SNAPSHOT, new byte[0], part -> bytes.add(part.length));
+            return Figure.mebibytes(bytes.sum()) / ((System.nanoTime() - begun) / 1e9);
         }
         maintenance.defragment();
         return (System.nanoTime() - begun) / 1e9;

@@ -2,8 +2,6 @@ package io.kvorum.benchmarks.compare;
 
 import static io.kvorum.benchmarks.result.Figure.mebibytes;
 
-import io.kvorum.benchmarks.load.Driver;
-import io.kvorum.benchmarks.load.LoadConnections;
 import io.kvorum.benchmarks.load.Measurement;
 import io.kvorum.benchmarks.load.Workload;
 import io.kvorum.benchmarks.result.Figure;
@@ -34,11 +32,6 @@ record GrowingStore(List<Long> sizes, double seconds) implements ServerTrial {
      * Scattered puts run this many times longer than other workloads, to get close to a large store's next checkpoint.
      */
     private static final int SCATTERED_DURATION_FACTOR = 6;
-
-    @Override
-    public String name() {
-        return "store";
-    }
 
     @Override
     public List<Result> measure(MeasuredServer server) throws InterruptedException {
@@ -75,11 +68,10 @@ record GrowingStore(List<Long> sizes, double seconds) implements ServerTrial {
     }
 
     private Map<Figure, Double> load(MeasuredServer server, Workload workload) throws InterruptedException {
-        try (LoadConnections connections = server.connect(workload.connections())) {
-            // Warm-up run: at each size the server has just started, and the JIT compiler is still busy.
-            new Driver(connections, server.pids()).closedLoop(workload, Long.MAX_VALUE, seconds);
-            return figuresOf(new Driver(connections, server.pids()).closedLoop(workload, Long.MAX_VALUE, seconds));
-        }
+
+        // Warm-up run: at each size the server has just started, and the JIT compiler is still busy.
+        server.drive(workload, Long.MAX_VALUE, seconds);
+        return figuresOf(server.drive(workload, Long.MAX_VALUE, seconds));
     }
 
     private static Map<Figure, Double> figuresOf(Measurement measured) {

@@ -1,6 +1,7 @@
 package io.kvorum.benchmarks.compare;
 
 import com.google.common.math.Quantiles;
+import io.kvorum.api.etcdserverpb.HashKVRequest;
 import io.kvorum.benchmarks.load.BlockingClient;
 import io.kvorum.benchmarks.load.Workload;
 import io.kvorum.benchmarks.result.Figure;
@@ -14,22 +15,17 @@ record KeyHash(long keys) implements ServerTrial {
     private static final int CALL_SECONDS_MAX = 600;
 
     @Override
-    public String name() {
-        return "hashkv";
-    }
-
-    @Override
     public List<Result> measure(MeasuredServer server) throws InterruptedException {
         server.drive(Workload.bulkFill(), keys, 3600);
         double seconds = server.addresses().get(0).call(CALL_SECONDS_MAX, KeyHash::medianSeconds);
-        return List.of(new Result(name(), Map.of(Figure.TAKEN, seconds)));
+        return List.of(new Result("hashkv", Map.of(Figure.TAKEN, seconds)));
     }
 
     private static double medianSeconds(BlockingClient client) {
         double[] seconds = new double[CALLS];
         for (int call = 0; call < CALLS; call++) {
             long begun = System.nanoTime();
-            client.hashKeys();
+            client.call("Maintenance/HashKV", HashKVRequest.getDefaultInstance());
             seconds[call] = (System.nanoTime() - begun) / 1e9;
         }
         return Quantiles.median().compute(seconds);

@@ -12,11 +12,6 @@ import java.util.Map;
  */
 record LeaseExpiry(long leases, double secondsMax) implements ServerTrial {
     @Override
-    public String name() {
-        return "lease-expiry";
-    }
-
-    @Override
     public List<Result> measure(MeasuredServer server) throws InterruptedException {
         DueLeases.Expiry expiry =
                 server.supervise(() -> DueLeases.grant(server, leases).awaitExpiry(secondsMax));
@@ -24,7 +19,7 @@ record LeaseExpiry(long leases, double secondsMax) implements ServerTrial {
         long expired = leases - expiry.left();
         figures.put(Figure.RATE, expired / expiry.seconds());
         figures.put(Figure.CPU, expiry.puts().usage().cpuSeconds() * 1e6 / Math.max(1, expired));
-        return List.of(new Result(name(), figures));
+        return List.of(new Result("lease-expiry", figures));
     }
 
     static Map<Figure, Double> figures(DueLeases.Expiry expiry) {

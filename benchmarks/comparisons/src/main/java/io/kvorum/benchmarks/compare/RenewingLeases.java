@@ -27,18 +27,13 @@ record RenewingLeases(long leases, double secondsMax) implements ServerTrial {
     private static final long SET_LEASES = 20_000;
 
     @Override
-    public String name() {
-        return "lease-renewal";
-    }
-
-    @Override
     public int membersMin() {
         return 3;
     }
 
     @Override
     public List<Result> measure(MeasuredServer server) throws InterruptedException {
-        return List.of(new Result(name(), server.supervise(() -> measureRenewals(server))));
+        return List.of(new Result("lease-renewal", server.supervise(() -> measureRenewals(server))));
     }
 
     private Map<Figure, Double> measureRenewals(MeasuredServer server) throws InterruptedException {

@@ -24,11 +24,6 @@ import java.util.concurrent.TimeUnit;
 record RollingRestart(double warmup, long calmSeconds) implements ServerTrial {
     private static final int PUTS_PER_SECOND = 200;
 
-    @Override
-    public String name() {
-        return "rolling-restart";
-    }
-
     /** With fewer the cluster takes no writes while one is away. */
     @Override
     public int membersMin() {
@@ -47,7 +42,7 @@ record RollingRestart(double warmup, long calmSeconds) implements ServerTrial {
             Map<Figure, Double> figures = Figure.of(puts);
             figures.keySet().removeAll(List.of(Figure.RATE, Figure.CPU, Figure.RESIDENT, Figure.OTHERS));
             figures.put(Figure.RESTART, Comparison.median(restarts.get(), Double::doubleValue));
-            return List.of(new Result(name(), figures));
+            return List.of(new Result("rolling-restart", figures));
         } catch (ExecutionException failure) {
             throw new IllegalStateException("a member was not restarted", failure.getCause());
         }

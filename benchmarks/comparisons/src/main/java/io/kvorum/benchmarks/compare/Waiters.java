@@ -1,6 +1,5 @@
 package io.kvorum.benchmarks.compare;
 
-
 import io.kvorum.benchmarks.http.Waiting;
 import io.kvorum.benchmarks.http.WaitingClients;
 import io.kvorum.benchmarks.load.ClientAddress;
@@ -20,11 +19,6 @@ record Waiters(int waitersPerKind) implements Trial {
     private static final long OTHER_FILES = 1_000;
 
     @Override
-    public String name() {
-        return "waiters";
-    }
-
-    @Override
     public List<Result> measure(ServerCommand command, PrintWriter progress) throws InterruptedException {
         try (MeasuredServer server = command.with("KVORUM_JAVA_OPTS", "-Xmx1g").start()) {
             int count = possible(server, progress);
@@ -39,7 +33,7 @@ record Waiters(int waitersPerKind) implements Trial {
                 Map<Figure, Double> waiting =
                         Map.of(Figure.WAITING, 2.0 * count, Figure.ACCEPTED, seconds, Figure.RESIDENT, resident);
                 return List.of(
-                        new Result(name(), waiting),
+                        new Result("waiters", waiting),
                         new Result("waiters, v2", events(v2.wake(server.pids()))),
                         new Result("waiters, gateway", events(gateway.wake(server.pids()))));
             }

@@ -10,14 +10,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Measures each kind of call on a freshly started server, without warm-up. */
-record YoungServer(String name, List<SteadyWorkload> workloads, double seconds) implements Trial {
+record YoungServer(List<SteadyWorkload> workloads, double seconds) implements Trial {
     static final List<String> KINDS = List.of("put1", "put300", "get1000", "txn1000", "keepalive", "watch1000");
 
-    static YoungServer of(String name, List<String> kinds, long keys, double seconds) {
+    static YoungServer of(List<String> kinds, long keys, double seconds) {
         List<SteadyWorkload> chosen = SteadyWorkload.all(keys, 0, false).stream()
                 .filter(workload -> kinds.contains(workload.name()))
                 .toList();
-        return new YoungServer(name, chosen, seconds);
+        return new YoungServer(chosen, seconds);
     }
 
     /** The name of a workload's row in the report. */

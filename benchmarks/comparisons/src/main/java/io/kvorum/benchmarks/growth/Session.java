@@ -8,7 +8,6 @@ import io.kvorum.api.etcdserverpb.RangeRequest;
 import io.kvorum.api.etcdserverpb.RangeResponse;
 import io.kvorum.benchmarks.load.BlockingClient;
 import io.kvorum.benchmarks.load.LoadConnections;
-import io.kvorum.benchmarks.load.RawCalls;
 import io.kvorum.benchmarks.load.Workload;
 import java.util.HexFormat;
 import java.util.Objects;
@@ -84,11 +83,7 @@ public final class Session implements AutoCloseable {
         Workload puts = Workload.batches(keys, n -> putOf((int) n));
         forEach(
                 (int) Workload.batchesFor(keys),
-                n -> RawCalls.call(
-                        client(n).channel(),
-                        puts.method(),
-                        client(n).options(),
-                        puts.request().apply(n)));
+                n -> client(n).start(puts.method(), puts.request().apply(n)));
     }
 
     private PutRequest.Builder putOf(int key) {

@@ -1,16 +1,22 @@
 package io.kvorum.benchmarks.jmh;
 
 import com.google.protobuf.ByteString;
-import io.kvorum.api.etcdserverpb.Compare;
-import io.kvorum.api.etcdserverpb.RequestOp;
-import io.kvorum.api.etcdserverpb.TxnRequest;
+import com.google.protobuf.MessageLite;
+import io.kvorum.api.etcdserverpb.PutRequest;
 import io.kvorum.benchmarks.load.Workload;
 import io.kvorum.benchmarks.server.StorageParts;
+import io.kvorum.spi.Bytes;
+import io.kvorum.spi.consensus.CommittedEntry;
 import io.kvorum.state.EntryObserver;
 import io.kvorum.state.ReplicatedState;
 import io.kvorum.state.StateContext;
+import io.kvorum.state.access.Caller;
+import io.kvorum.state.command.Command;
+import io.kvorum.state.command.Operation;
 import io.kvorum.state.command.Operations;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.Level;
 import org.openjdk.jmh.annotations.OperationsPerInvocation;
@@ -23,27 +29,44 @@ import org.openjdk.jmh.annotations.Setup;
  */
 public class ApplyBenchmark extends Microbenchmark {
     static final int BATCH = 100;
+    private static final long TERM = 1;
+    // Commands originate from another member, so no local caller waits for their responses.
+    private static final long ORIGIN = 2;
 
     /** Keys in the store before anything is measured. */
     @Param("100000")
     public int keys;
 
-    private EntryBatch batch;
+    private final List<CommittedEntry> batch = new ArrayList<>();
+    private final ByteString value = Workload.values().apply(0);
     private ReplicatedState state;
+    private long index;
     private long next;
 
     @Setup(Level.Iteration)
     public void fill() {
-        batch = new EntryBatch();
+        index = 0;
+        next = 0;
         state = new ReplicatedState(
                 StorageParts.open("memory", new InlineRuntime(Path.of(".")).node, ReplicatedState.keyspaces()),
                 StateContext.alone());
-        batch.fill(keys, this::apply);
-        next = keys;
+        while (next < keys) {
+            insert();
+        }
+    }
+
+    private <Q extends MessageLite> void add(Operation<Q, ?> operation, Q request) {
+        index++;
+        Bytes command = Command.encode(Caller.ANONYMOUS, operation, index, ORIGIN, index, 0, request);
+        batch.add(new CommittedEntry.Command(index, TERM, command));
+    }
+
+    private PutRequest put(ByteString key) {
+        return PutRequest.newBuilder().setKey(key).setValue(value).build();
     }
 
     private void apply() {
-        state.apply(batch.entries(), EntryObserver.NONE);
+        state.apply(batch, EntryObserver.NONE);
         state.afterPublication();
         batch.clear();
     }
@@ -52,7 +75,7 @@ public class ApplyBenchmark extends Microbenchmark {
     @OperationsPerInvocation(BATCH)
     public void putOnExistingKeys() {
         for (int i = 0; i < BATCH; i++) {
-            batch.addPut(existing());
+            add(Operations.PUT, put(existing()));
         }
         apply();
     }
@@ -61,27 +84,17 @@ public class ApplyBenchmark extends Microbenchmark {
     @OperationsPerInvocation(BATCH)
     public void insert() {
         for (int i = 0; i < BATCH; i++) {
-            batch.addPut(Workload.key(next++));
+            add(Operations.PUT, put(Workload.key(next++)));
         }
         apply();
     }
 
-    /** Puts a key if it exists: the form of a compare-and-swap. */
+    /** Compares a key and puts it: the form of a compare-and-swap. */
     @Benchmark
     @OperationsPerInvocation(BATCH)
     public void txn() {
         for (int i = 0; i < BATCH; i++) {
-            ByteString key = existing();
-            batch.add(
-                    Operations.TXN,
-                    TxnRequest.newBuilder()
-                            .addCompare(Compare.newBuilder()
-                                    .setKey(key)
-                                    .setTarget(Compare.CompareTarget.VERSION)
-                                    .setResult(Compare.CompareResult.GREATER)
-                                    .setVersion(0))
-                            .addSuccess(RequestOp.newBuilder().setRequestPut(batch.put(key)))
-                            .build());
+            add(Operations.TXN, Workload.guardedPut(existing(), value));
         }
         apply();
     }

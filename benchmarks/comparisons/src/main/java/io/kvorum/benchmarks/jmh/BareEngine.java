@@ -1,5 +1,12 @@
 package io.kvorum.benchmarks.jmh;
 
+import com.google.common.base.Throwables;
+import com.google.protobuf.ByteString;
+import io.kvorum.api.Kv;
+import io.kvorum.api.Reply;
+import io.kvorum.api.RequestContext;
+import io.kvorum.api.etcdserverpb.PutRequest;
+import io.kvorum.benchmarks.load.Workload;
 import io.kvorum.benchmarks.server.StorageParts;
 import io.kvorum.engine.Engine;
 import io.kvorum.engine.config.Authentication;
@@ -12,24 +19,27 @@ import io.kvorum.engine.config.Reconfiguration;
 import io.kvorum.engine.config.SnapshotLoading;
 import io.kvorum.engine.config.Timing;
 import io.kvorum.engine.config.Upkeep;
-import io.kvorum.spi.Bytes;
+import io.kvorum.spi.KvorumPlugin;
 import io.kvorum.spi.MemberId;
-import io.kvorum.spi.consensus.CommittedEntry;
+import io.kvorum.spi.config.Config;
+import io.kvorum.spi.consensus.Bootstrap;
 import io.kvorum.spi.consensus.Member;
 import io.kvorum.spi.consensus.Membership;
 import io.kvorum.spi.peer.NoPeers;
+import io.kvorum.tck.FixedConsensusContext;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 
-/** An engine on storage in memory that applies what it is told on the calling thread. */
+/** An engine on the in-memory storage and consensus, which runs on the calling thread. */
 final class BareEngine {
     private static final MemberId SELF = new MemberId(1);
 
+    private static final ByteString VALUE = Workload.values().apply(0);
+
+    final RequestContext context = RequestContext.background(Runnable::run);
     final InlineRuntime runtime = new InlineRuntime(Path.of("."));
     private final Engine engine;
-    final EntryBatch batch = new EntryBatch();
 
     BareEngine() {
         engine = new Engine(
@@ -49,23 +59,20 @@ final class BareEngine {
                 StorageParts.open("memory", runtime.node, Engine.keyspaces()),
                 SnapshotLoading.BUFFERED,
                 new NoPeers());
-        engine.start(new CommittedAtOnce(SELF, batch::index));
-        runtime.run(engine.machine().lane(), this::lead);
-    }
-
-    private void lead() {
-        engine.machine().onLeaderChanged(Optional.of(SELF), EntryBatch.TERM);
         Member self = new Member(SELF, List.of("http://localhost:2380"), false);
-        engine.machine()
-                .apply(List.of(new CommittedEntry.MembershipChanged(
-                        batch.skip(), EntryBatch.TERM, new Membership(List.of(self), List.of()), Bytes.EMPTY)));
-        engine.machine().onLeading(EntryBatch.TERM);
+        Bootstrap alone = new Bootstrap.New(new Membership(List.of(self), List.of()));
+        engine.start(StorageParts.factory(KvorumPlugin::consensusFactories, "single")
+                .create(
+                        Config.defaults(List.of()),
+                        new FixedConsensusContext(runtime.node, SELF, 1, alone, null, null, null)));
+        runtime.drain();
     }
 
-    /** Applies what was added, and lets everything run that follows from it. */
-    void apply() {
-        runtime.run(engine.machine().lane(), () -> engine.machine().apply(batch.entries()));
-        batch.clear();
+    /** Puts a value that does not compress, and lets everything run that follows from it. */
+    void put(ByteString key) {
+        PutRequest request = PutRequest.newBuilder().setKey(key).setValue(VALUE).build();
+        service(Kv.class).put(context, request, Reply.of(response -> {}, Throwables::throwIfUnchecked));
+        runtime.drain();
     }
 
     <S> S service(Class<S> type) {

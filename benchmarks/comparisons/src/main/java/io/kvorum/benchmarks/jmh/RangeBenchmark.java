@@ -1,16 +1,16 @@
 package io.kvorum.benchmarks.jmh;
 
-import com.google.protobuf.ByteString;
+import com.google.common.base.Throwables;
 import com.google.protobuf.CodedOutputStream;
 import io.kvorum.api.Kv;
 import io.kvorum.api.Reply;
-import io.kvorum.api.RequestContext;
 import io.kvorum.api.answer.RangeAnswer;
-import io.kvorum.api.error.KvorumException;
 import io.kvorum.api.etcdserverpb.RangeRequest;
+import io.kvorum.benchmarks.load.BlockingClient;
 import io.kvorum.benchmarks.load.Workload;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.stream.LongStream;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Setup;
@@ -21,61 +21,43 @@ public class RangeBenchmark extends Microbenchmark {
     @Param("10000")
     public int rows;
 
-    private final EncodingReply reply = new EncodingReply();
+    private final Reply<RangeAnswer> reply = Reply.of(this::encode, Throwables::throwIfUnchecked);
+    private final RangeRequest request =
+            BlockingClient.keysUnder("").setSerializable(true).build();
     private BareEngine engine;
     private Kv kv;
-    private RangeRequest request;
-    private RequestContext context;
+    private byte[] buffer = new byte[0];
+    private int bytes;
 
     @Setup
     public void fill() {
         engine = new BareEngine();
-        engine.batch.fill(rows, engine::apply);
+        LongStream.range(0, rows).mapToObj(Workload::key).forEach(engine::put);
         kv = engine.service(Kv.class);
-        context = RequestContext.background(Runnable::run);
-        ByteString all = ByteString.copyFrom(new byte[1]);
-        request = RangeRequest.newBuilder()
-                .setKey(all)
-                .setRangeEnd(all)
-                .setSerializable(true)
-                .build();
     }
 
     /** Gives the length of the encoded answer. */
     @Benchmark
     public long range() {
-        reply.bytes = 0;
-        kv.range(context, request, reply);
+        bytes = 0;
+        kv.range(engine.context, request, reply);
         engine.runtime.drain();
-        if (reply.bytes < (long) rows * Workload.VALUE_BYTES) {
-            throw new IllegalStateException("an answer of " + reply.bytes + " bytes for " + rows + " rows");
+        if (bytes < (long) rows * Workload.VALUE_BYTES) {
+            throw new IllegalStateException("an answer of " + bytes + " bytes for " + rows + " rows");
         }
-        return reply.bytes;
+        return bytes;
     }
 
     /** Encodes as a transport would, into one buffer that is used again. */
-    private static final class EncodingReply implements Reply<RangeAnswer> {
-        private byte[] buffer = new byte[0];
-        private long bytes;
-
-        @Override
-        public void complete(RangeAnswer answer) {
-            int size = answer.encodedSize();
-            if (buffer.length < size) {
-                buffer = new byte[size];
-            }
-            CodedOutputStream out = CodedOutputStream.newInstance(buffer, 0, size);
-            try {
-                answer.encodeTo(out);
-            } catch (IOException failure) {
-                throw new UncheckedIOException(failure);
-            }
-            bytes = size;
+    private void encode(RangeAnswer answer) {
+        bytes = answer.encodedSize();
+        if (buffer.length < bytes) {
+            buffer = new byte[bytes];
         }
-
-        @Override
-        public void fail(KvorumException failure) {
-            throw failure;
+        try {
+            answer.encodeTo(CodedOutputStream.newInstance(buffer, 0, bytes));
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
         }
     }
 }

@@ -2,7 +2,6 @@ package io.kvorum.benchmarks.jmh;
 
 import com.google.common.base.Preconditions;
 import com.google.protobuf.ByteString;
-import io.kvorum.api.RequestContext;
 import io.kvorum.api.Sink;
 import io.kvorum.api.Watch;
 import io.kvorum.api.WatchStream;
@@ -40,7 +39,7 @@ public class WatchBenchmark extends Microbenchmark {
                 .setCreateRequest(WatchCreateRequest.newBuilder().setKey(KEY))
                 .build();
         for (int stream = 0; stream < streams; stream++) {
-            WatchStream opened = watch.open(RequestContext.background(Runnable::run), sink);
+            WatchStream opened = watch.open(engine.context, sink);
             for (int watcher = stream; watcher < watchers; watcher += streams) {
                 opened.request(create);
             }
@@ -53,8 +52,7 @@ public class WatchBenchmark extends Microbenchmark {
     @Benchmark
     public long fanOut() {
         sink.answers = 0;
-        engine.batch.addPut(KEY);
-        engine.apply();
+        engine.put(KEY);
         sink.expect("events", watchers);
         return sink.answers;
     }

@@ -1,8 +1,6 @@
 package io.kvorum.benchmarks.kubernetes;
 
 import io.kvorum.api.etcdserverpb.RangeRequest;
-import io.kvorum.benchmarks.load.BlockingClient;
-import io.kvorum.benchmarks.load.RawCalls;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -45,8 +43,8 @@ final class CachedGets {
     @SuppressWarnings("CollectionUndefinedEquality") // Futures are compared by identity.
     void start() {
         long start = System.nanoTime();
-        BlockingClient gets = client.on(StoreClient.Connection.GETS);
-        CompletableFuture<?> get = RawCalls.call(gets.channel(), ResponseSummaries.RANGE, gets.options(), request)
+        CompletableFuture<?> get = client.on(StoreClient.Connection.GETS)
+                .start(ResponseSummaries.RANGE, request)
                 .thenCompose(page -> watcher.whenReached(page.revision))
                 .orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS)
                 .handle((reached, failure) -> {

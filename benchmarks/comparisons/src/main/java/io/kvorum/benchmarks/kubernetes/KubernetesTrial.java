@@ -24,11 +24,6 @@ import java.util.Optional;
  * @param compactionInterval in seconds; the updates last for three intervals
  */
 public record KubernetesTrial(int nodes, double compactionInterval, WarmUp warmUp) implements Trial {
-    @Override
-    public String name() {
-        return "kubernetes";
-    }
-
     /** @throws IllegalStateException if a request fails or a result is wrong */
     @Override
     public List<Result> measure(ServerCommand command, PrintWriter progress) throws InterruptedException {

@@ -3,7 +3,6 @@ package io.kvorum.benchmarks.kubernetes;
 import com.google.protobuf.ByteString;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-import io.grpc.stub.ClientCalls;
 import io.kvorum.api.etcdserverpb.RangeRequest;
 import io.kvorum.benchmarks.load.BlockingClient;
 import java.util.EnumMap;
@@ -111,19 +110,10 @@ final class PodLister {
     }
 
     private void readStream(Cursor cursor) {
-        ClientCalls.blockingServerStreamingCall(
-                        client.channel(),
-                        ResponseSummaries.RANGE_STREAM,
-                        client.options(),
-                        cursor.request().build().toByteArray())
-                .forEachRemaining(cursor::advance);
+        client.stream(ResponseSummaries.RANGE_STREAM, cursor.request().build().toByteArray(), cursor::advance);
     }
 
     private ResponseSummaries.Page range(RangeRequest.Builder request) {
-        return ClientCalls.blockingUnaryCall(
-                client.channel(),
-                ResponseSummaries.RANGE,
-                client.options(),
-                request.build().toByteArray());
+        return client.call(ResponseSummaries.RANGE, request.build().toByteArray());
     }
 }

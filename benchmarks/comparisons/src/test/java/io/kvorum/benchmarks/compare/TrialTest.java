@@ -108,7 +108,7 @@ final class TrialTest {
     @Test
     void aYoungServerHasARowForEachLoad() throws Exception {
         Comparison comparison =
-                run(new YoungServer("young", SteadyWorkload.all(100, 0, false).subList(0, 2), 0.2), 1);
+                run(new YoungServer(SteadyWorkload.all(100, 0, false).subList(0, 2), 0.2), 1);
         for (String row : List.of("young, put1", "young, put300")) {
             assertThat(comparison.figure(row, "fake", Figure.RATE)).isPresent();
             assertThat(comparison.figure(row, "fake", Figure.FAILURES)).hasValue(0);

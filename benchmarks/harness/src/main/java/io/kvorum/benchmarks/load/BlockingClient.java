@@ -15,6 +15,7 @@ import io.grpc.stub.MetadataUtils;
 import io.kvorum.api.etcdserverpb.AuthenticateRequest;
 import io.kvorum.api.etcdserverpb.AuthenticateResponse;
 import io.kvorum.api.etcdserverpb.CompactionRequest;
+import io.kvorum.api.etcdserverpb.DefragmentRequest;
 import io.kvorum.api.etcdserverpb.DeleteRangeRequest;
 import io.kvorum.api.etcdserverpb.LeaseGrantRequest;
 import io.kvorum.api.etcdserverpb.LeaseGrantResponse;
@@ -24,9 +25,9 @@ import io.kvorum.api.etcdserverpb.StatusRequest;
 import io.kvorum.api.etcdserverpb.StatusResponse;
 import io.kvorum.api.etcdserverpb.TxnRequest;
 import io.kvorum.api.etcdserverpb.TxnResponse;
-import java.util.Iterator;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /**
  * etcd's calls for callers that examine the response. A failed call throws {@link io.grpc.StatusRuntimeException}. Thread-safe.
@@ -34,19 +35,21 @@ import java.util.concurrent.TimeUnit;
  * @param timeoutSeconds for each call
  */
 public record BlockingClient(Channel channel, long timeoutSeconds) {
-    private static final byte[] EMPTY = {};
+    /** As both the key and the end of a range, selects all keys. */
+    public static final ByteString ALL_KEYS = ByteString.copyFrom(new byte[1]);
+
     private static final Metadata.Key<String> TOKEN = Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER);
 
     public RangeResponse range(RangeRequest request) {
         return call("KV/Range", request, RangeResponse.parser());
     }
 
-    /** Counts the keys under a prefix that ends with a slash. */
+    /** Counts the keys that {@link #keysUnder} selects. */
     public long count(String prefix) {
         return range(keysUnder(prefix).setCountOnly(true).build()).getCount();
     }
 
-    /** Deletes the keys under a prefix that ends with a slash. */
+    /** Deletes the keys that {@link #keysUnder} selects. */
     public void deleteUnder(String prefix) {
         RangeRequest.Builder keys = keysUnder(prefix);
         call(
@@ -57,8 +60,11 @@ public record BlockingClient(Channel channel, long timeoutSeconds) {
                         .build());
     }
 
-    /** Selects the keys under a prefix that ends with a slash. */
+    /** Selects the keys under a prefix that ends with a slash, or all keys if it is empty. */
     public static RangeRequest.Builder keysUnder(String prefix) {
+        if (prefix.isEmpty()) {
+            return RangeRequest.newBuilder().setKey(ALL_KEYS).setRangeEnd(ALL_KEYS);
+        }
         return RangeRequest.newBuilder()
                 .setKey(ByteString.copyFromUtf8(prefix))
                 .setRangeEnd(ByteString.copyFromUtf8(prefix.substring(0, prefix.length() - 1) + '0'));
@@ -91,11 +97,13 @@ public record BlockingClient(Channel channel, long timeoutSeconds) {
                 .setName(user)
                 .setPassword(password)
                 .build();
+        return withToken(call("Auth/Authenticate", request, AuthenticateResponse.parser())
+                .getToken());
+    }
+
+    public static ClientInterceptor withToken(String token) {
         Metadata headers = new Metadata();
-        headers.put(
-                TOKEN,
-                call("Auth/Authenticate", request, AuthenticateResponse.parser())
-                        .getToken());
+        headers.put(TOKEN, token);
         return MetadataUtils.newAttachHeadersInterceptor(headers);
     }
 
@@ -103,23 +111,8 @@ public record BlockingClient(Channel channel, long timeoutSeconds) {
         return call("Maintenance/Status", StatusRequest.getDefaultInstance(), StatusResponse.parser());
     }
 
-    /** Hashes all keys at the latest revision. */
-    public void hashKeys() {
-        call(RawCalls.HASH_KV, EMPTY);
-    }
-
     public void defragment() {
-        call(RawCalls.DEFRAGMENT, EMPTY);
-    }
-
-    /** Streams a snapshot, discards it, and returns the number of bytes received. */
-    public long snapshot() {
-        Iterator<byte[]> parts = ClientCalls.blockingServerStreamingCall(channel, RawCalls.SNAPSHOT, options(), EMPTY);
-        long bytes = 0;
-        while (parts.hasNext()) {
-            bytes += parts.next().length;
-        }
-        return bytes;
+        call("Maintenance/Defragment", DefragmentRequest.getDefaultInstance());
     }
 
     /** Calls a method such as {@code KV/Put}, and discards the response. */
@@ -131,14 +124,24 @@ public record BlockingClient(Channel channel, long timeoutSeconds) {
         return parse(method, call(RawCalls.method(method, MethodType.UNARY, true), request.toByteArray()), response);
     }
 
-    public byte[] call(MethodDescriptor<byte[], byte[]> method, byte[] request) {
+    public <T> T call(MethodDescriptor<byte[], T> method, byte[] request) {
         return ClientCalls.blockingUnaryCall(channel, method, options(), request);
+    }
+
+    /** Passes on each response of a call, and returns at its end. */
+    public <T> void stream(MethodDescriptor<byte[], T> method, byte[] request, Consumer<T> responses) {
+        ClientCalls.blockingServerStreamingCall(channel, method, options(), request)
+                .forEachRemaining(responses);
     }
 
     /** Starts a call and returns at once. */
     public <T> CompletableFuture<T> start(String method, Message request, Parser<T> response) {
-        return RawCalls.call(channel, RawCalls.method(method, MethodType.UNARY, true), options(), request.toByteArray())
+        return start(RawCalls.method(method, MethodType.UNARY, true), request.toByteArray())
                 .thenApply(bytes -> parse(method, bytes, response));
+    }
+
+    public <T> CompletableFuture<T> start(MethodDescriptor<byte[], T> method, byte[] request) {
+        return RawCalls.call(channel, method, options(), request);
     }
 
     public static <T> T parse(String method, byte[] response, Parser<T> parser) {
@@ -149,7 +152,7 @@ public record BlockingClient(Channel channel, long timeoutSeconds) {
         }
     }
 
-    public CallOptions options() {
+    private CallOptions options() {
         return CallOptions.DEFAULT.withDeadlineAfter(timeoutSeconds, TimeUnit.SECONDS);
     }
 }

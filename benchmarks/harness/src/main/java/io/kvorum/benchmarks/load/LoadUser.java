@@ -1,6 +1,5 @@
 package io.kvorum.benchmarks.load;
 
-import com.google.protobuf.ByteString;
 import io.grpc.ClientInterceptor;
 import io.kvorum.api.authpb.Permission;
 import io.kvorum.api.authpb.UserAddOptions;
@@ -15,7 +14,6 @@ public final class LoadUser {
     private static final String NAME = "load";
     private static final String PASSWORD = "load";
     private static final String ROOT = "root";
-    private static final ByteString ZERO = ByteString.copyFrom(new byte[1]);
 
     private LoadUser() {}
 
@@ -34,8 +32,8 @@ public final class LoadUser {
                         .setName(NAME)
                         .setPerm(Permission.newBuilder()
                                 .setPermType(Permission.Type.READWRITE)
-                                .setKey(ZERO)
-                                .setRangeEnd(ZERO))
+                                .setKey(BlockingClient.ALL_KEYS)
+                                .setRangeEnd(BlockingClient.ALL_KEYS))
                         .build());
         addWithRole(client, NAME);
         client.call("Auth/AuthEnable", AuthEnableRequest.getDefaultInstance());

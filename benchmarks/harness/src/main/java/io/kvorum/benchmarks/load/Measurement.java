@@ -27,16 +27,4 @@ public record Measurement(
     public double cpuMicroseconds() {
         return usage.cpuSeconds() * 1e6 / Math.max(1, operations);
     }
-
-    public double residentMebibytes() {
-        return usage.residentBytes() / 1048576.0;
-    }
-
-    public double stolenPercent() {
-        return usage.stolenShare() * 100;
-    }
-
-    public double othersPercent() {
-        return usage.othersShare() * 100;
-    }
 }

@@ -1,6 +1,5 @@
 package io.kvorum.benchmarks.load;
 
-import io.grpc.CallOptions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -56,9 +55,8 @@ public final class PutTimeline {
         }
         CompletableFuture<Put> success = nextSuccess;
         double sent = now();
-        CallOptions timeout = CallOptions.DEFAULT.withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS);
-        byte[] request = workload.request().apply(puts.size());
-        puts.add(RawCalls.call(connections.of(puts.size()), workload.method(), timeout, request)
+        BlockingClient client = new BlockingClient(connections.of(puts.size()), TIMEOUT_SECONDS);
+        puts.add(client.start(workload.method(), workload.request().apply(puts.size()))
                 .handle((response, failure) -> {
                     Put put = new Put(sent, now(), failure == null);
                     if (put.succeeded()) {

@@ -48,12 +48,8 @@ public final class Recording {
         if (succeeded) {
             success(due, System.nanoTime());
         } else {
-            failure();
+            failures(1);
         }
-    }
-
-    public void failure() {
-        failures(1);
     }
 
     public synchronized void failures(long more) {

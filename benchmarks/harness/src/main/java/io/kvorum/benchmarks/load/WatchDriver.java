@@ -83,7 +83,7 @@ public final class WatchDriver {
                 connections.of(connections.size() - 1).newCall(RawCalls.PUT, CallOptions.DEFAULT);
         RawCalls.send(call, Workload.put(KEY, ByteString.copyFrom(value)), RawCalls.whenClosed(status -> {
             if (!status.isOk()) {
-                recording.failure();
+                recording.failures(1);
             }
         }));
     }

@@ -37,10 +37,15 @@ public record Workload(
     /** Transactions that compare a key and write it, as an API server of Kubernetes does. The comparison always holds. */
     public static Workload transactions(int clients, int connections, long keys) {
         LongFunction<ByteString> values = values();
-        return new Workload(RawCalls.TXN, n -> guardedPut(key(mix(n) % keys), values.apply(n)), clients, connections);
+        return new Workload(
+                RawCalls.TXN,
+                n -> guardedPut(key(mix(n) % keys), values.apply(n)).toByteArray(),
+                clients,
+                connections);
     }
 
-    private static byte[] guardedPut(ByteString key, ByteString value) {
+    /** A transaction whose comparison always holds. */
+    public static TxnRequest guardedPut(ByteString key, ByteString value) {
         return TxnRequest.newBuilder()
                 .addCompare(Compare.newBuilder()
                         .setKey(key)
@@ -49,8 +54,7 @@ public record Workload(
                         .setModRevision(Long.MAX_VALUE))
                 .addSuccess(RequestOp.newBuilder()
                         .setRequestPut(PutRequest.newBuilder().setKey(key).setValue(value)))
-                .build()
-                .toByteArray();
+                .build();
     }
 
     /** Gets of one key. */

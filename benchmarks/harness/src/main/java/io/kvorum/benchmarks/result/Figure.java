@@ -45,6 +45,7 @@ public enum Figure {
     LEASES_LEFT("leases left", 0),
     LEASES_LOST("renewed leases lost", 0),
     ELECTIONS("elections", 0),
+    SNAPSHOTS("snapshots sent", 0),
     FAILURES("failures", 0),
     OTHER_RESULTS("calls that ended differently", 0),
     STOLEN("stolen %", 0),
@@ -68,7 +69,16 @@ public enum Figure {
 
     /** Whether one server's figure divided by another's says something of them. */
     public boolean isComparable() {
-        return !List.of(COMPILERS, LEASES_LEFT, LEASES_LOST, ELECTIONS, FAILURES, OTHER_RESULTS, STOLEN, OTHERS)
+        return !List.of(
+                        COMPILERS,
+                        LEASES_LEFT,
+                        LEASES_LOST,
+                        ELECTIONS,
+                        SNAPSHOTS,
+                        FAILURES,
+                        OTHER_RESULTS,
+                        STOLEN,
+                        OTHERS)
                 .contains(this);
     }
 
@@ -92,10 +102,10 @@ public enum Figure {
         figures.put(SLOWEST, measured.milliseconds(100));
         figures.put(LONGEST_GAP, measured.longestGapSeconds() * 1e3);
         figures.put(CPU, measured.cpuMicroseconds());
-        figures.put(RESIDENT, measured.residentMebibytes());
+        figures.put(RESIDENT, mebibytes(measured.usage().residentBytes()));
         figures.put(FAILURES, (double) measured.failures());
-        figures.put(STOLEN, measured.stolenPercent());
-        figures.put(OTHERS, measured.othersPercent());
+        figures.put(STOLEN, 100 * measured.usage().stolenShare());
+        figures.put(OTHERS, 100 * measured.usage().othersShare());
         return figures;
     }
 

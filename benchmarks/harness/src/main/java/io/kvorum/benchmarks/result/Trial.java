@@ -32,9 +32,6 @@ public interface Trial {
         }
     }
 
-    /** As it is asked for. */
-    String name();
-
     /** How many members a server needs for it. */
     default int membersMin() {
         return 1;

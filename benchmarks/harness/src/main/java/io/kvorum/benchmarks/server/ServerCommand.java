@@ -116,6 +116,14 @@ public record ServerCommand(String name, int members, List<String> words, Map<St
         return server;
     }
 
+    /** The same, but waits with reads instead of writes, so that the store stays empty. */
+    public MeasuredServer startEmpty() {
+        MeasuredServer server = create();
+        server.launch();
+        server.members().forEach(server::awaitRead);
+        return server;
+    }
+
     /** Gives the members ports and empty directories, and starts nothing yet. */
     public MeasuredServer create() {
         try {

@@ -60,7 +60,8 @@ public final class ServerOptions {
         }
     }
 
-    private static Optional<String> onPath(String program) {
+    /** The path of a program; empty if it is not on the PATH. */
+    public static Optional<String> onPath(String program) {
         return Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
                 .map(directory -> new File(directory.isEmpty() ? "." : directory, program))
                 .filter(file -> file.isFile() && file.canExecute())

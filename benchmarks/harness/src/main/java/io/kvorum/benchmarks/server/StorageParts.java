@@ -1,5 +1,6 @@
 package io.kvorum.benchmarks.server;
 
+import io.kvorum.spi.ComponentFactory;
 import io.kvorum.spi.KvorumPlugin;
 import io.kvorum.spi.config.Config;
 import io.kvorum.spi.runtime.NodeRuntime;
@@ -10,6 +11,7 @@ import io.kvorum.spi.storage.StorageFactory;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.ServiceLoader;
+import java.util.function.Function;
 
 /** Opens storage backends by name, as a server finds them. */
 public final class StorageParts {
@@ -19,15 +21,17 @@ public final class StorageParts {
             implements StorageContext {}
 
     public static StorageBackend open(String name, NodeRuntime runtime, List<Keyspace> keyspaces) {
-        for (KvorumPlugin plugin : ServiceLoader.load(KvorumPlugin.class)) {
-            for (StorageFactory factory : plugin.storageFactories()) {
-                if (factory.name().equals(name)) {
-                    return factory.create(
-                            Config.defaults(factory.configKeys()),
-                            new Context(runtime, runtime.directory(), keyspaces, 1 << 20));
-                }
-            }
-        }
-        throw new IllegalArgumentException("no storage of this name: " + name);
+        StorageFactory factory = factory(KvorumPlugin::storageFactories, name);
+        return factory.create(
+                Config.defaults(factory.configKeys()), new Context(runtime, runtime.directory(), keyspaces, 1 << 20));
+    }
+
+    /** Finds a factory of any extension point. */
+    public static <F extends ComponentFactory<?, ?>> F factory(Function<KvorumPlugin, List<F>> point, String name) {
+        return ServiceLoader.load(KvorumPlugin.class).stream()
+                .flatMap(plugin -> point.apply(plugin.get()).stream())
+                .filter(factory -> factory.name().equals(name))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException("no plug-in of this name: " + name));
     }
 }

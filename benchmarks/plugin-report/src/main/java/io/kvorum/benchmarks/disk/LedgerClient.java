@@ -5,7 +5,6 @@ import io.kvorum.api.etcdserverpb.AlarmMember;
 import io.kvorum.api.etcdserverpb.AlarmRequest;
 import io.kvorum.api.etcdserverpb.AlarmResponse;
 import io.kvorum.api.etcdserverpb.AlarmType;
-import io.kvorum.api.etcdserverpb.RangeRequest;
 import io.kvorum.api.etcdserverpb.RangeResponse;
 import io.kvorum.api.etcdserverpb.TxnRequest;
 import io.kvorum.benchmarks.load.BlockingClient;
@@ -16,7 +15,6 @@ import java.util.SplittableRandom;
 
 /** Sends the writes of a {@link Ledger} and other blocking requests. A failed request throws gRPC's exception. Thread-safe. */
 final class LedgerClient implements AutoCloseable {
-    private static final ByteString ALL_KEYS = ByteString.copyFrom(new byte[1]);
     private static final int PADDING_BYTES = 512 << 10;
     private static final int TIMEOUT_SECONDS = 30;
 
@@ -65,8 +63,7 @@ final class LedgerClient implements AutoCloseable {
 
     RangeResponse readAll() {
         connection.of(0).resetConnectBackoff();
-        return client.range(
-                RangeRequest.newBuilder().setKey(ALL_KEYS).setRangeEnd(ALL_KEYS).build());
+        return client.range(BlockingClient.keysUnder("").build());
     }
 
     /** Writes, compacts up to that write, and waits until the storage is flushed. */

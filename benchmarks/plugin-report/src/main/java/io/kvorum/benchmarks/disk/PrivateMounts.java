@@ -1,6 +1,6 @@
 package io.kvorum.benchmarks.disk;
 
-import java.io.File;
+import io.kvorum.benchmarks.server.ServerOptions;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -8,7 +8,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * A private mount namespace with a tmpfs for disk images. The process that holds it exits when its input pipe closes, so the kernel
@@ -38,7 +37,7 @@ final class PrivateMounts implements Mounts, AutoCloseable {
         List<String> missing = new ArrayList<>(List.of("unshare", "nsenter", "setpriv", "mount", "findmnt", "losetup"));
         missing.addAll(List.of(programs));
         types.forEach(type -> missing.add("mkfs." + type));
-        missing.removeIf(PrivateMounts::isOnPath);
+        missing.removeIf(program -> ServerOptions.onPath(program).isPresent());
         if (!missing.isEmpty()) {
             return Optional.of("this check needs Linux, root, and these programs on the PATH: "
                     + String.join(", ", missing) + ".");
@@ -53,11 +52,6 @@ final class PrivateMounts implements Mounts, AutoCloseable {
                     "not permitted to mount a file system; run as root, and in a container with --privileged ("
                             + refused.getMessage() + ").");
         }
-    }
-
-    private static boolean isOnPath(String program) {
-        return Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
-                .anyMatch(folder -> new File(folder, program).canExecute());
     }
 
     /** The root of the tmpfs. Outside the namespace, it is an empty directory. */

@@ -39,7 +39,7 @@ record Findings(Comparison results, BinaryOperator<String> rateLabel) {
         List<String> sentences = new ArrayList<>();
         results.others().forEach(candidate -> sentences.addAll(differences(candidate)));
         for (String server : results.servers()) {
-            if (runs(server).stream().anyMatch(run -> !run.hasCalls())) {
+            if (runs(results, server).stream().anyMatch(run -> !run.hasCalls())) {
                 sentences.add(
                         "The calls and caches of " + server + " were not measured: its client URL did not serve the"
                                 + " metric kvorum_storage_call_duration_seconds at /metrics. That needs a current server, and the client"
@@ -54,8 +54,7 @@ record Findings(Comparison results, BinaryOperator<String> rateLabel) {
     static List<String> ofCompilers(Comparison results) {
         List<String> sentences = new ArrayList<>();
         for (String server : results.servers()) {
-            results.workloads().stream()
-                    .flatMap(workload -> results.profiles(workload, server).stream())
+            runs(results, server).stream()
                     .reduce(Profile::plus)
                     .map(total -> total.used().compilerPercent())
                     .filter(Double::isFinite)
@@ -134,7 +133,7 @@ record Findings(Comparison results, BinaryOperator<String> rateLabel) {
     private Optional<String> pageCache() {
         List<String> reading = new ArrayList<>();
         for (String server : results.servers()) {
-            double bytes = runs(server).stream()
+            double bytes = runs(results, server).stream()
                     .mapToDouble(run -> run.used().diskReadBytes())
                     .max()
                     .orElse(0);
@@ -156,7 +155,7 @@ record Findings(Comparison results, BinaryOperator<String> rateLabel) {
                         + " MiB from the disk. The times of reads therefore do not include the disk's latency.");
     }
 
-    private List<Profile> runs(String server) {
+    private static List<Profile> runs(Comparison results, String server) {
         return results.workloads().stream()
                 .flatMap(workload -> results.profiles(workload, server).stream())
                 .toList();

@@ -95,7 +95,7 @@ public final class PerformanceCheck implements Check {
     @Option(names = "--replay-archive-key-file", paramLabel = "FILE", description = "The key of an encrypted archive.")
     private @Nullable Path archiveKeyFile;
 
-    private final List<Trial> trials = new ArrayList<>();
+    private final Map<String, Trial> trials = new LinkedHashMap<>();
     private boolean shortened;
 
     @Override
@@ -108,17 +108,20 @@ public final class PerformanceCheck implements Check {
         checkArgument(rounds >= 1, "--rounds must be at least 1");
         checkArgument(seconds > 0, "--seconds must be positive");
         checkArgument(records() >= 1 && records() <= KEYS_MAX, "--store-keys must be between 1 and " + KEYS_MAX);
-        trials.add(ycsb());
-        trials.add(new KubernetesTrial(keys == null ? DEFAULT_NODES : Math.max(1, keys / 100), seconds, warmUp()));
+        trials.put("ycsb", ycsb());
+        trials.put(
+                "kubernetes",
+                new KubernetesTrial(keys == null ? DEFAULT_NODES : Math.max(1, keys / 100), seconds, warmUp()));
         checkArgument(workload == null || archive == null, "give either --replay or --replay-archive, not both");
         if (workload != null) {
-            trials.add(replay("--replay", workload, Double.POSITIVE_INFINITY));
+            trials.put("replay", replay("--replay", workload, Double.POSITIVE_INFINITY));
         } else if (archive != null) {
-            trials.add(replay("--replay-archive", archive, REPLAY_PERIODS * seconds));
+            trials.put("replay", replay("--replay-archive", archive, REPLAY_PERIODS * seconds));
         }
-        List<String> known = trials.stream().map(Trial::name).toList();
-        checkArgument(known.containsAll(selected), "--workloads must be among " + String.join(", ", known));
-        shortened = trials.removeIf(trial -> !selected.isEmpty() && !selected.contains(trial.name()));
+        checkArgument(
+                trials.keySet().containsAll(selected),
+                "--workloads must be among " + String.join(", ", trials.keySet()));
+        shortened = !selected.isEmpty() && trials.keySet().retainAll(selected);
     }
 
     /** The recording stays open until the report exits. */
@@ -157,26 +160,24 @@ public final class PerformanceCheck implements Check {
         AtomicInteger lastRound = new AtomicInteger(rounds);
         PrintWriter silent = new PrintWriter(Writer.nullWriter());
         List<Rounds.Step<ServerCommand>> steps = new ArrayList<>();
-        for (Trial trial : trials) {
-            steps.add((server, round) -> {
-                if (round > lastRound.get()
-                        || failures.containsKey(server)
-                        || failures.keySet().containsAll(subject.candidates())) {
-                    return List.of();
+        trials.forEach((name, trial) -> steps.add((server, round) -> {
+            if (round > lastRound.get()
+                    || failures.containsKey(server)
+                    || failures.keySet().containsAll(subject.candidates())) {
+                return List.of();
+            }
+            progress.accept(server.name() + ": " + name + ", round " + round);
+            try {
+                return trial.measure(server.withMembers(members).withJavaOptions(WarmUp.JAVA_OPTION), silent);
+            } catch (RuntimeException failure) {
+                if (!subject.candidates().contains(server)) {
+                    throw new IllegalStateException("the default server failed: " + reason(failure), failure);
                 }
-                progress.accept(server.name() + ": " + trial.name() + ", round " + round);
-                try {
-                    return trial.measure(server.withMembers(members).withJavaOptions(WarmUp.JAVA_OPTION), silent);
-                } catch (RuntimeException failure) {
-                    if (!subject.candidates().contains(server)) {
-                        throw new IllegalStateException("the default server failed: " + reason(failure), failure);
-                    }
-                    failures.put(server, failure(subject, server.name() + ", workload " + trial.name(), failure));
-                    lastRound.set(round);
-                    return List.of();
-                }
-            });
-        }
+                failures.put(server, failure(subject, server.name() + ", workload " + name, failure));
+                lastRound.set(round);
+                return List.of();
+            }
+        }));
         Comparison results = new Rounds<>(order, silent).run(rounds, steps);
         int round = lastRound.get();
         String summary = String.format(

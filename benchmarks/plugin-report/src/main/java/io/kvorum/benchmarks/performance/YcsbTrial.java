@@ -42,11 +42,6 @@ record YcsbTrial(int records, double seconds, WarmUp warmUp) implements Trial {
     private static final int READS_AFTER_COMPACTION = 1_000;
 
     @Override
-    public String name() {
-        return "ycsb";
-    }
-
-    @Override
     public List<Result> measure(ServerCommand command, PrintWriter progress) throws InterruptedException {
         try (MeasuredServer server = command.start()) {
             List<Result> results = new ArrayList<>();

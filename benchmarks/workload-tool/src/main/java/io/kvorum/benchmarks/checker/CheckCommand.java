@@ -61,12 +61,9 @@ public final class CheckCommand implements Callable<Integer> {
                     return check(reader, server, timeout, keepGoing, out);
                 }
             }
-            try (MeasuredServer started = commands.get(0).create()) {
-                started.launch();
-                started.awaitRead(started.members().get(0));
-                try (Endpoint server = new Endpoint(started.connect(1))) {
-                    return check(reader, server, timeout, keepGoing, out);
-                }
+            try (MeasuredServer started = commands.get(0).startEmpty();
+                    Endpoint server = new Endpoint(started.connect(1))) {
+                return check(reader, server, timeout, keepGoing, out);
             }
         }
     }

@@ -7,11 +7,9 @@ import com.google.protobuf.MessageOrBuilder;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientInterceptors;
-import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ClientCalls;
-import io.grpc.stub.MetadataUtils;
 import io.kvorum.api.etcdserverpb.AuthRoleListRequest;
 import io.kvorum.api.etcdserverpb.AuthRoleListResponse;
 import io.kvorum.api.etcdserverpb.AuthStatusRequest;
@@ -28,11 +26,12 @@ import io.kvorum.api.etcdserverpb.LeaseStatus;
 import io.kvorum.api.etcdserverpb.RangeRequest;
 import io.kvorum.api.etcdserverpb.RangeResponse;
 import io.kvorum.api.etcdserverpb.WatchRequest;
+import io.kvorum.benchmarks.load.BlockingClient;
 import io.kvorum.benchmarks.load.LoadConnections;
 import io.kvorum.benchmarks.recording.Entry;
 import io.kvorum.benchmarks.recording.Methods;
 import java.time.Duration;
-import java.util.Iterator;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -45,11 +44,10 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 public final class Endpoint implements AutoCloseable {
     /** As both the key and the end of a range, selects all keys. */
-    public static final ByteString ALL_KEYS = ByteString.copyFrom(new byte[1]);
+    public static final ByteString ALL_KEYS = BlockingClient.ALL_KEYS;
 
     private static final String ROOT = "root";
-    private static final Metadata.Key<String> TOKEN = Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER);
-    private static final Duration TIMEOUT = Duration.ofSeconds(60);
+    private static final long TIMEOUT_SECONDS = 60;
 
     private final LoadConnections connections;
     private final AuthenticateRequest administrator;
@@ -74,13 +72,8 @@ public final class Endpoint implements AutoCloseable {
         boolean asAdministrator = ownAuthentication || user.equals(Entry.ADMINISTRATOR);
         String name = asAdministrator ? administrator.getName() : user;
         String token = name.equals(Entry.ANONYMOUS) ? "" : tokens.computeIfAbsent(name, this::logIn);
-        if (token.isEmpty()) {
-            return connections.of(connection);
-        }
-        Metadata headers = new Metadata();
-        headers.put(TOKEN, token);
-        return ClientInterceptors.intercept(
-                connections.of(connection), MetadataUtils.newAttachHeadersInterceptor(headers));
+        Channel anonymous = connections.of(connection);
+        return token.isEmpty() ? anonymous : ClientInterceptors.intercept(anonymous, BlockingClient.withToken(token));
     }
 
     /** Returns no token if the login is refused: authentication may be disabled, or the client certificate may suffice. */
@@ -162,7 +155,7 @@ public final class Endpoint implements AutoCloseable {
     }
 
     public static RangeRequest.Builder allKeys() {
-        return RangeRequest.newBuilder().setKey(ALL_KEYS).setRangeEnd(ALL_KEYS);
+        return BlockingClient.keysUnder("");
     }
 
     /** Returns the request for a watch of all keys from a revision on. */
@@ -173,14 +166,10 @@ public final class Endpoint implements AutoCloseable {
     }
 
     private static Message send(Channel channel, String method, Message request) {
-        CallOptions options = CallOptions.DEFAULT.withDeadlineAfter(TIMEOUT);
-        ByteString response = ByteString.EMPTY;
-        Iterator<byte[]> parts =
-                ClientCalls.blockingServerStreamingCall(channel, Methods.raw(method), options, request.toByteArray());
-        while (parts.hasNext()) {
-            response = response.concat(ByteString.copyFrom(parts.next()));
-        }
-        return Methods.response(method, response);
+        List<ByteString> parts = new ArrayList<>();
+        new BlockingClient(channel, TIMEOUT_SECONDS)
+                .stream(Methods.raw(method), request.toByteArray(), part -> parts.add(ByteString.copyFrom(part)));
+        return Methods.response(method, ByteString.copyFrom(parts));
     }
 
     /** Fills in the password that a recorded request lacks. Returns other requests unchanged. */

@@ -22,18 +22,10 @@ import java.util.Optional;
 
 /** Replays a recording on a new server, and then measures the server's restart times and footprint. */
 public record RecordingTrial(RecordingIndex recording, Pace pace) implements Trial {
-    @Override
-    public String name() {
-        return "replay";
-    }
-
     /** @throws IllegalStateException if a call fails or a member exits */
     @Override
     public List<Result> measure(ServerCommand command, PrintWriter progress) throws InterruptedException {
-        try (MeasuredServer server = command.create()) {
-            // The usual readiness probe writes a key.
-            server.launch();
-            server.members().forEach(server::awaitRead);
+        try (MeasuredServer server = command.startEmpty()) {
             Map<Figure, Double> after = new EnumMap<>(Figure.class);
             List<Result> results = new ArrayList<>(server.supervise(() -> replay(server, after, progress)));
             after.put(Figure.RECOVERY, server.secondsToRestart(true));
@@ -73,7 +65,7 @@ public record RecordingTrial(RecordingIndex recording, Pace pace) implements Tri
                 // The probe that times a restart does not log in.
                 target.admin(AuthDisableRequest.getDefaultInstance());
             }
-            after.put(Figure.RESIDENT, total.residentMebibytes());
+            after.putAll(Figure.memory(server.pids()));
             if (ProcessUsage.HAS_PROC && tally.changedBytes > 0) {
                 after.put(Figure.WRITTEN, (double) written / tally.changedBytes);
             }

@@ -14,7 +14,6 @@ import io.kvorum.benchmarks.server.MeasuredServer;
 import io.kvorum.benchmarks.server.ServerCommand;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -27,7 +26,7 @@ import java.util.concurrent.TimeUnit;
  */
 record ArchiveLoss(long keys, double warmupSeconds) implements Trial {
     @Override
-    public List<Result> measure(ServerCommand command, PrintWriter progress) throws InterruptedException {
+    public List<Result> measure(ServerCommand command, PrintWriter progress) throws IOException, InterruptedException {
         try (MeasuredServer server =
                 command.withArguments("--archive={dir}/../archive").start()) {
             long killedMilliseconds = killUnderLoad(server);
@@ -56,15 +55,13 @@ record ArchiveLoss(long keys, double warmupSeconds) implements Trial {
         }
     }
 
-    private static long archivedUntil(MeasuredServer server) {
+    private static long archivedUntil(MeasuredServer server) throws IOException {
         try (ObjectStore store =
                 ObjectStores.open(server.directory().resolve("archive").toString())) {
             return Target.LATEST
                     .select(new Archive(store, null).inventories())
                     .end()
                     .wallMilliseconds();
-        } catch (IOException failure) {
-            throw new UncheckedIOException("cannot read the archive of " + server.name(), failure);
         }
     }
 }

@@ -412,13 +412,14 @@ final class Compare implements Callable<Integer> {
         LoadGenerator generator = etcdBenchmark == null
                 ? new LoadGenerator.BuiltIn(keys, scale)
                 : new EtcdBenchmark(etcdBenchmark, keys, scale);
+        List<SteadyWorkload> steady = SteadyWorkload.all(keys, 0, false);
         return ImmutableMap.<String, Trial>builder()
                 .put(FirstMinutes.NAME, new FirstMinutes(generator, scenarios))
                 .put("store", new GrowingStore(storeKeys, seconds))
                 .put("cold", new ColdStart("cold", keys, 60_000, 4))
                 .put(ColdStart.AT_ONCE, new ColdStart(ColdStart.AT_ONCE, keys, 60_000, 0))
-                .put("young", YoungServer.of(YoungServer.KINDS, keys, seconds))
-                .put("young-put1", YoungServer.of(List.of("put1"), keys, seconds))
+                .put("young", new YoungServer(chosen(YoungServer.KINDS, steady), seconds))
+                .put("young-put1", new YoungServer(chosen(List.of("put1"), steady), seconds))
                 .put("footprint", new Footprint())
                 .put("rolling-restart", new RollingRestart(warmup, 3))
                 .put("waiters", new Waiters(10_000))

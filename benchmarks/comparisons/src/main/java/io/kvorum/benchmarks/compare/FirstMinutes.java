@@ -8,7 +8,6 @@ import io.kvorum.benchmarks.server.MeasuredServer;
 import io.kvorum.benchmarks.server.ServerCommand;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -71,14 +70,12 @@ record FirstMinutes(LoadGenerator generator, List<Scenario> scenarios) implement
     }
 
     @Override
-    public List<Result> measure(ServerCommand command, PrintWriter progress) throws InterruptedException {
+    public List<Result> measure(ServerCommand command, PrintWriter progress) throws IOException, InterruptedException {
         List<Result> results = new ArrayList<>();
         for (Scenario scenario : scenarios) {
             if (scenario == Scenario.CLUSTER_TLS) {
                 try (MutualTls tls = MutualTls.create(command.root())) {
                     results.add(measure(tls.secure(command), scenario));
-                } catch (IOException failure) {
-                    throw new UncheckedIOException(failure);
                 }
             } else {
                 results.add(measure(command, scenario));

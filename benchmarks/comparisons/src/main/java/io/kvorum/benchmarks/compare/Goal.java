@@ -6,6 +6,7 @@ import static io.kvorum.benchmarks.result.Bound.atMost;
 import static io.kvorum.benchmarks.result.Bound.atMostTimes;
 
 import io.kvorum.benchmarks.compare.FirstMinutes.Scenario;
+import io.kvorum.benchmarks.compare.SettledClusters.Selectable;
 import io.kvorum.benchmarks.result.Bound;
 import io.kvorum.benchmarks.result.Comparison;
 import io.kvorum.benchmarks.result.Figure;
@@ -97,13 +98,13 @@ record Goal(String workload, Figure figure, Bound bound) {
 
     static List<Goal> ofSettledClusters() {
         return List.of(
-                new Goal(SettledClusters.NEAR_READS, Figure.P50, atMostTimes(0.6)),
-                new Goal(SettledClusters.FAR_READS, Figure.P50, atMostTimes(0.6)),
-                new Goal(SettledClusters.PACED_PUTS, Figure.P99, atMostTimes(1.0)),
-                new Goal(SettledClusters.PUTS, Figure.RATE, atLeastTimes(2.0)),
-                new Goal(SettledClusters.TLS_PUTS, Figure.RATE, atLeastTimes(2.0)),
-                new Goal(SettledClusters.KEEP_ALIVES, Figure.RATE, atLeastTimes(1.0)),
-                new Goal(SettledClusters.WATCHES, Figure.P50, atMostTimes(1.0)));
+                new Goal(Selectable.NEAR_READS.title, Figure.P50, atMostTimes(0.6)),
+                new Goal(Selectable.FAR_READS.title, Figure.P50, atMostTimes(0.6)),
+                new Goal(Selectable.PACED_PUTS.title, Figure.P99, atMostTimes(1.0)),
+                new Goal(Selectable.PUTS.title, Figure.RATE, atLeastTimes(2.0)),
+                new Goal(Selectable.TLS_PUTS.title, Figure.RATE, atLeastTimes(2.0)),
+                new Goal(Selectable.KEEP_ALIVES.title, Figure.RATE, atLeastTimes(1.0)),
+                new Goal(Selectable.WATCHES.title, Figure.P50, atMostTimes(1.0)));
     }
 
     /** A table in Markdown with those of the goals whose workloads were measured; empty if there are none. */

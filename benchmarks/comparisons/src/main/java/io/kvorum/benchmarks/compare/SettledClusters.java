@@ -26,13 +26,6 @@ import java.util.function.Function;
  * @param selected the workloads to measure; the warm-up does not depend on them
  */
 record SettledClusters(EtcdBenchmark tool, Collection<Selectable> selected, PrintWriter progress) {
-    static final String PUTS = "puts, 300 clients";
-    static final String TLS_PUTS = "puts, 300 clients, mutual TLS";
-    static final String PACED_PUTS = "200 puts per second";
-    static final String KEEP_ALIVES = "keep-alives";
-    static final String WATCHES = "put to event, 10 watchers";
-    static final String NEAR_READS = "read at a follower, 2 ms between members";
-    static final String FAR_READS = "read at a follower, 40 ms between members";
 
     private static final int MEMBERS = 3;
     private static final List<Figure> RATES = List.of(Figure.RATE, Figure.P99, Figure.FAILURES);
@@ -45,17 +38,23 @@ record SettledClusters(EtcdBenchmark tool, Collection<Selectable> selected, Prin
         DELAYED
     }
 
-    /** The workloads, for the command line. */
+    /** The workloads, with the titles of their rows. */
     enum Selectable {
-        PUTS,
-        ONE_CLIENT,
-        PACED_PUTS,
-        READS,
-        KEEP_ALIVES,
-        WATCHES,
-        TLS_PUTS,
-        NEAR_READS,
-        FAR_READS;
+        PUTS("puts, 300 clients"),
+        ONE_CLIENT("puts, one client"),
+        PACED_PUTS("200 puts per second"),
+        READS("linearizable reads, 300 clients"),
+        KEEP_ALIVES("keep-alives"),
+        WATCHES("put to event, 10 watchers"),
+        TLS_PUTS("puts, 300 clients, mutual TLS"),
+        NEAR_READS("read at a follower, 2 ms between members"),
+        FAR_READS("read at a follower, 40 ms between members");
+
+        final String title;
+
+        Selectable(String title) {
+            this.title = title;
+        }
 
         @Override
         public String toString() {
@@ -63,11 +62,10 @@ record SettledClusters(EtcdBenchmark tool, Collection<Selectable> selected, Prin
         }
     }
 
-    private record Row(Selectable workload, String name, List<Figure> figures, Load load)
-            implements Rounds.Step<MeasuredServer> {
+    private record Row(Selectable workload, List<Figure> figures, Load load) implements Rounds.Step<MeasuredServer> {
         @Override
         public List<Trial.Result> measure(MeasuredServer server, int round) throws InterruptedException {
-            return List.of(new Trial.Result(name, Maps.filterKeys(load.on(server), figures::contains)));
+            return List.of(new Trial.Result(workload.title, Maps.filterKeys(load.on(server), figures::contains)));
         }
     }
 
@@ -89,7 +87,7 @@ record SettledClusters(EtcdBenchmark tool, Collection<Selectable> selected, Prin
         }
         if (networks.contains(Network.TLS)) {
             try (MutualTls tls = MutualTls.create(servers.get(0).root())) {
-                List<Row> rows = List.of(new Row(Selectable.TLS_PUTS, TLS_PUTS, RATES, tool.puts(40_000, 300)));
+                List<Row> rows = List.of(new Row(Selectable.TLS_PUTS, RATES, tool.puts(40_000, 300)));
                 measure(
                         clusters,
                         cluster -> tls.secure(cluster).start(),
@@ -102,8 +100,8 @@ record SettledClusters(EtcdBenchmark tool, Collection<Selectable> selected, Prin
         if (networks.contains(Network.DELAYED)) {
             try (PeerDelay delay = new PeerDelay()) {
                 List<Row> rows = List.of(
-                        new Row(Selectable.NEAR_READS, NEAR_READS, LATENCIES, followerReads(delay, 2, 500)),
-                        new Row(Selectable.FAR_READS, FAR_READS, LATENCIES, followerReads(delay, 40, 50)));
+                        new Row(Selectable.NEAR_READS, LATENCIES, followerReads(delay, 2, 500)),
+                        new Row(Selectable.FAR_READS, LATENCIES, followerReads(delay, 40, 50)));
                 measure(clusters, delay::start, List.of(followerReads(delay, 0, 30_000)), rows, rounds, comparison);
             }
         }
@@ -114,14 +112,13 @@ record SettledClusters(EtcdBenchmark tool, Collection<Selectable> selected, Prin
         return List.of(
                 new Row(
                         Selectable.PUTS,
-                        PUTS,
                         List.of(Figure.RATE, Figure.P99, Figure.RESIDENT, Figure.FAILURES),
                         tool.puts(40_000, 300)),
-                new Row(Selectable.ONE_CLIENT, "puts, one client", RATES, tool.puts(2_000, 1)),
-                new Row(Selectable.PACED_PUTS, PACED_PUTS, LATENCIES, tool.pacedPuts(1_500, 200)),
-                new Row(Selectable.READS, "linearizable reads, 300 clients", RATES, tool.reads(30_000)),
-                new Row(Selectable.KEEP_ALIVES, KEEP_ALIVES, RATES, tool.keepAlives(30_000)),
-                new Row(Selectable.WATCHES, WATCHES, LATENCIES, watches(200, 4)));
+                new Row(Selectable.ONE_CLIENT, RATES, tool.puts(2_000, 1)),
+                new Row(Selectable.PACED_PUTS, LATENCIES, tool.pacedPuts(1_500, 200)),
+                new Row(Selectable.READS, RATES, tool.reads(30_000)),
+                new Row(Selectable.KEEP_ALIVES, RATES, tool.keepAlives(30_000)),
+                new Row(Selectable.WATCHES, LATENCIES, watches(200, 4)));
     }
 
     private void measure(

@@ -13,13 +13,6 @@ import java.util.List;
 record YoungServer(List<SteadyWorkload> workloads, double seconds) implements Trial {
     static final List<String> KINDS = List.of("put1", "put300", "get1000", "txn1000", "keepalive", "watch1000");
 
-    static YoungServer of(List<String> kinds, long keys, double seconds) {
-        List<SteadyWorkload> chosen = SteadyWorkload.all(keys, 0, false).stream()
-                .filter(workload -> kinds.contains(workload.name()))
-                .toList();
-        return new YoungServer(chosen, seconds);
-    }
-
     /** The name of a workload's row in the report. */
     static String row(String workload) {
         return "young, " + workload;

@@ -16,7 +16,6 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.IntFunction;
-import java.util.function.LongFunction;
 
 /** One run of an operation on one server: its connections, its own range of keys, and its stopwatch. */
 public final class Session implements AutoCloseable {
@@ -24,7 +23,6 @@ public final class Session implements AutoCloseable {
 
     private static final int CONNECTIONS = 10;
     private static final int CALLS_IN_FLIGHT = 100;
-    private static final LongFunction<ByteString> VALUES = Workload.values();
     private static final AtomicInteger SESSIONS = new AtomicInteger();
 
     private final String prefix = "growth/" + SESSIONS.incrementAndGet();
@@ -87,7 +85,7 @@ public final class Session implements AutoCloseable {
     }
 
     private PutRequest.Builder putOf(int key) {
-        return PutRequest.newBuilder().setKey(key(key)).setValue(VALUES.apply(key));
+        return PutRequest.newBuilder().setKey(key(key)).setValue(Workload.value(key));
     }
 
     /** Makes calls with the numbers from 0 on, a hundred at a time, and waits for all. Stops at the first failure. */

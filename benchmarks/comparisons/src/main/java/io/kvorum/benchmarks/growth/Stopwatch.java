@@ -39,7 +39,8 @@ public final class Stopwatch {
         measure(row, 1, 0, action);
     }
 
-    void repeat(String row, Action action) throws InterruptedException {
+    /** Runs the action at least three times. */
+    public void repeat(String row, Action action) throws InterruptedException {
         measure(row, REPETITIONS_MIN, repeatSeconds, action);
     }
 

@@ -38,7 +38,7 @@ public class ApplyBenchmark extends Microbenchmark {
     public int keys;
 
     private final List<CommittedEntry> batch = new ArrayList<>();
-    private final ByteString value = Workload.values().apply(0);
+    private final ByteString value = Workload.value(0);
     private ReplicatedState state;
     private long index;
     private long next;

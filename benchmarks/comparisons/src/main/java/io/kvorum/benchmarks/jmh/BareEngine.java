@@ -35,8 +35,6 @@ import java.util.List;
 final class BareEngine {
     private static final MemberId SELF = new MemberId(1);
 
-    private static final ByteString VALUE = Workload.values().apply(0);
-
     final RequestContext context = RequestContext.background(Runnable::run);
     final InlineRuntime runtime = new InlineRuntime(Path.of("."));
     private final Engine engine;
@@ -70,7 +68,8 @@ final class BareEngine {
 
     /** Puts a value that does not compress, and lets everything run that follows from it. */
     void put(ByteString key) {
-        PutRequest request = PutRequest.newBuilder().setKey(key).setValue(VALUE).build();
+        PutRequest request =
+                PutRequest.newBuilder().setKey(key).setValue(Workload.value(0)).build();
         service(Kv.class).put(context, request, Reply.of(response -> {}, Throwables::throwIfUnchecked));
         runtime.drain();
     }

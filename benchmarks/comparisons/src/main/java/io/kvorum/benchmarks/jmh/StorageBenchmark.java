@@ -40,7 +40,7 @@ public class StorageBenchmark extends Microbenchmark {
 
     private final WriteBatch batch = new WriteBatch();
     private final SplittableRandom random = new SplittableRandom(7);
-    private final Bytes value = Bytes.wrap(Workload.values().apply(0).toByteArray());
+    private final Bytes value = Bytes.wrap(Workload.value(0).toByteArray());
     private Path directory;
     private InlineRuntime runtime;
     private Lane writer;

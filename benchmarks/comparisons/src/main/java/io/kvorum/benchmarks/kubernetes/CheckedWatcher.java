@@ -1,13 +1,12 @@
 package io.kvorum.benchmarks.kubernetes;
 
-import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientCall;
-import io.grpc.Metadata;
 import io.grpc.Status;
 import io.kvorum.api.etcdserverpb.WatchCreateRequest;
 import io.kvorum.api.etcdserverpb.WatchProgressRequest;
 import io.kvorum.api.etcdserverpb.WatchRequest;
+import io.kvorum.benchmarks.load.RawCalls;
 import java.util.BitSet;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -16,7 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** Watches one resource, and checks that it receives each acknowledged write once and in order. Thread-safe. */
-final class CheckedWatcher extends ClientCall.Listener<ResponseSummaries.WatchBatch> {
+final class CheckedWatcher {
     private static final byte[] PROGRESS_REQUEST = WatchRequest.newBuilder()
             .setProgressRequest(WatchProgressRequest.getDefaultInstance())
             .build()
@@ -44,9 +43,7 @@ final class CheckedWatcher extends ClientCall.Listener<ResponseSummaries.WatchBa
 
     /** The watch lasts until the channel is closed. */
     synchronized void start(Channel channel, boolean prevKv) {
-        call = channel.newCall(ResponseSummaries.WATCH, CallOptions.DEFAULT);
-        call.start(this, new Metadata());
-        call.request(Integer.MAX_VALUE);
+        call = RawCalls.stream(channel, ResponseSummaries.WATCH, this::onMessage, this::onClose);
         call.sendMessage(WatchRequest.newBuilder()
                 .setCreateRequest(WatchCreateRequest.newBuilder()
                         .setKey(resource.start())
@@ -85,8 +82,7 @@ final class CheckedWatcher extends ClientCall.Listener<ResponseSummaries.WatchBa
         backlog++;
     }
 
-    @Override
-    public synchronized void onMessage(ResponseSummaries.WatchBatch batch) {
+    synchronized void onMessage(ResponseSummaries.WatchBatch batch) {
         for (long revision : batch.putRevisions) {
             if (revision <= reached) {
                 fail("received revision " + revision + " after " + reached);
@@ -108,8 +104,7 @@ final class CheckedWatcher extends ClientCall.Listener<ResponseSummaries.WatchBa
         }
     }
 
-    @Override
-    public synchronized void onClose(Status status, Metadata trailers) {
+    synchronized void onClose(Status status) {
         fail("lost its stream: " + status.getCode() + " " + status.getDescription());
     }
 

@@ -172,14 +172,15 @@ final class KubernetesBenchmark implements Callable<Integer> {
 
     private void measureRunningCluster(RunResult result) throws InterruptedException {
         try (RunningCluster cluster = new RunningCluster(endpoints, scenario)) {
-            progress.println("writing under " + cluster.prefix() + "; if the run is interrupted, delete that prefix");
-            new LoadRun(scenario, cluster, result, progress).run();
+            progress.println(
+                    "writing under " + cluster.target().prefix() + "; if the run is interrupted, delete that prefix");
+            new LoadRun(scenario, cluster.target(), result, progress).run();
         }
     }
 
     private void measure(ServerCommand command, RunResult result) throws IOException, InterruptedException {
         try (StartedServer server = new StartedServer(command, output)) {
-            LoadRun run = new LoadRun(scenario, server, result, progress);
+            LoadRun run = new LoadRun(scenario, server.target(), result, progress);
             run.run();
             result.put(Metric.LONGEST_PAUSE, server.longestPause());
             if (!noRestart) {

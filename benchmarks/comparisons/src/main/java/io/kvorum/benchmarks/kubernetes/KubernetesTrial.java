@@ -11,7 +11,6 @@ import io.kvorum.benchmarks.server.MeasuredServer;
 import io.kvorum.benchmarks.server.ServerCommand;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.io.UncheckedIOException;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +25,7 @@ import java.util.Optional;
 public record KubernetesTrial(int nodes, double compactionInterval, WarmUp warmUp) implements Trial {
     /** @throws IllegalStateException if a request fails or a result is wrong */
     @Override
-    public List<Result> measure(ServerCommand command, PrintWriter progress) throws InterruptedException {
+    public List<Result> measure(ServerCommand command, PrintWriter progress) throws IOException, InterruptedException {
         RunResult run;
         UpdateProfiler updates;
         try (StartedServer server = new StartedServer(command, command.root())) {
@@ -34,12 +33,10 @@ public record KubernetesTrial(int nodes, double compactionInterval, WarmUp warmU
             run = server.processes().supervise(() -> {
                 warmUp.run(
                         server.processes(),
-                        server.prefix(),
+                        server.target().prefix(),
                         () -> run(server, new LoadRun.UpdateListener() {}, progress));
                 return run(server, updates, progress);
             });
-        } catch (IOException failure) {
-            throw new UncheckedIOException(failure);
         }
         updates.footprint.put(Figure.WRITTEN, run.get(Metric.WRITE_AMPLIFICATION));
         updates.footprint.put(Figure.DISK, run.get(Metric.DISK));
@@ -58,7 +55,7 @@ public record KubernetesTrial(int nodes, double compactionInterval, WarmUp warmU
         scenario.compactionInterval = compactionInterval;
         scenario.seconds = 3 * compactionInterval;
         RunResult run = new RunResult(server.processes().name());
-        new LoadRun(scenario, server, run, progress).run(listener);
+        new LoadRun(scenario, server.target(), run, progress).run(listener);
         server.reconnect();
         if (run.get(Metric.FAILED_REQUESTS) > 0) {
             run.addProblem((long) run.get(Metric.FAILED_REQUESTS) + " requests timed out or were refused");

@@ -192,8 +192,8 @@ final class LoadRun {
     }
 
     private Counters counters() {
-        Target.Usage usage = target.observe(log.bytes());
-        log.setBudget(target.writeBudget());
+        Target.Usage usage = target.observer().apply(log.bytes());
+        log.setBudget(target.writeBudget().getAsLong());
         Duration generatorCpu =
                 ProcessHandle.current().info().totalCpuDuration().orElse(Duration.ZERO);
         return new Counters(

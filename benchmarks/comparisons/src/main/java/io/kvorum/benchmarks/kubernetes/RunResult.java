@@ -24,10 +24,6 @@ record RunResult(String server, Map<Metric, Double> figures, List<Sample> sample
         return figures.getOrDefault(metric, Double.NaN);
     }
 
-    void add(Sample sample) {
-        samples.add(sample);
-    }
-
     List<Sample> updateSamples() {
         return samples.stream()
                 .filter(sample -> sample.phase() == Sample.Phase.UPDATES)

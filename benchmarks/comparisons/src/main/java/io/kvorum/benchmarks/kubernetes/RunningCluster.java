@@ -3,7 +3,6 @@ package io.kvorum.benchmarks.kubernetes;
 import io.grpc.StatusRuntimeException;
 import io.kvorum.api.etcdserverpb.StatusResponse;
 import io.kvorum.benchmarks.endpoint.EndpointOptions;
-import io.kvorum.benchmarks.usage.Usage;
 import java.util.Locale;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
@@ -11,7 +10,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** A cluster that may hold other data. The run keeps to a prefix of its own, deletes it afterwards, and stays below the quota. */
-final class RunningCluster implements Target, AutoCloseable {
+final class RunningCluster implements AutoCloseable {
     /** A cluster that reaches its quota rejects the writes of all clients until an operator clears the alarm. */
     private static final double QUOTA_SHARE = 0.75;
 
@@ -70,36 +69,19 @@ final class RunningCluster implements Target, AutoCloseable {
         }
     }
 
-    @Override
-    public StoreClient client() {
-        return client;
+    Target target() {
+        // A store may need up to twice the size of the data, because of partly filled pages.
+        return new Target(client, prefix, options.allowCompaction, this::observe, () -> roomBytes / 2);
     }
 
-    @Override
-    public String prefix() {
-        return prefix;
-    }
-
-    @Override
-    public boolean allowsCompaction() {
-        return options.allowCompaction;
-    }
-
-    @Override
-    public Usage observe(long dataBytes) {
+    private Target.Usage observe(long dataBytes) {
         if (System.nanoTime() - lastLoginNanos > LOGIN_INTERVAL_NANOS) {
             logIn();
         }
         StatusResponse status = client.on(StoreClient.Connection.CONTROL).status();
         // A store that compresses may report a smaller size than the one that counts toward its quota.
-        requireRoom(Math.max(size(status), allowsCompaction() ? 0 : initialBytes + dataBytes));
-        return new Usage((double) status.getDbSize(), Double.NaN, Double.NaN, Double.NaN);
-    }
-
-    /** A store may need up to twice the size of the data, because of partly filled pages. */
-    @Override
-    public long writeBudget() {
-        return roomBytes / 2;
+        requireRoom(Math.max(size(status), options.allowCompaction ? 0 : initialBytes + dataBytes));
+        return new Target.Usage((double) status.getDbSize(), Double.NaN, Double.NaN, Double.NaN);
     }
 
     private void logIn() {

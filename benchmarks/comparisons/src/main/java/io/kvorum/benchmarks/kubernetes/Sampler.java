@@ -73,7 +73,7 @@ final class Sampler {
         Counters now = counters.get();
         Histogram interval = log.takeLatencies();
         latencies.add(interval);
-        result.add(new Sample(phase, now.secondsSince(phaseStart), now.seriesSince(previous, interval)));
+        result.samples().add(new Sample(phase, now.secondsSince(phaseStart), now.seriesSince(previous, interval)));
         previous = now;
         if (now.secondsSince(shown) >= PROGRESS_SECONDS) {
             progress.println(String.format(

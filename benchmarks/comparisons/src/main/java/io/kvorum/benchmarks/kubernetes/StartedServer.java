@@ -5,7 +5,6 @@ import io.kvorum.benchmarks.server.MeasuredMember;
 import io.kvorum.benchmarks.server.MeasuredServer;
 import io.kvorum.benchmarks.server.ServerCommand;
 import io.kvorum.benchmarks.usage.ProcessUsage;
-import io.kvorum.benchmarks.usage.Usage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,7 +14,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** A single member that the tool starts in an empty directory, and removes afterwards. */
-final class StartedServer implements Target, AutoCloseable {
+final class StartedServer implements AutoCloseable {
 
     private static final Pattern SAFEPOINT = Pattern.compile("Safepoint .*Total: (\\d+) ns");
 
@@ -54,28 +53,16 @@ final class StartedServer implements Target, AutoCloseable {
         return server;
     }
 
-    @Override
-    public StoreClient client() {
-        return client;
+    Target target() {
+        return new Target(client, "/registry/", true, dataBytes -> observe(), () -> Long.MAX_VALUE);
     }
 
-    @Override
-    public String prefix() {
-        return "/registry/";
-    }
-
-    @Override
-    public boolean allowsCompaction() {
-        return true;
-    }
-
-    @Override
-    public Usage observe(long dataBytes) {
+    private Target.Usage observe() {
         if (!member.isAlive()) {
             throw new IllegalStateException("the server exited; see " + logFile());
         }
         long pid = member.pid();
-        return new Usage(
+        return new Target.Usage(
                 (double) server.diskBytes(),
                 (double) ProcessUsage.residentBytes(pid),
                 (double) ProcessUsage.writtenBytes(pid),

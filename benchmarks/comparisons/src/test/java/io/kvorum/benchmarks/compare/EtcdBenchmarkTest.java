@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.kvorum.benchmarks.compare.FirstMinutes.Scenario;
+import io.kvorum.benchmarks.compare.SettledClusters.Selectable;
 import io.kvorum.benchmarks.result.Comparison;
 import io.kvorum.benchmarks.result.Figure;
 import io.kvorum.benchmarks.result.Trial;
@@ -97,12 +98,15 @@ final class EtcdBenchmarkTest {
                 List.of(server), List.of(SettledClusters.Network.PLAIN, SettledClusters.Network.DELAYED), 1);
 
         for (String workload : List.of(
-                SettledClusters.PUTS, SettledClusters.PACED_PUTS, SettledClusters.WATCHES, SettledClusters.FAR_READS)) {
+                Selectable.PUTS.title,
+                Selectable.PACED_PUTS.title,
+                Selectable.WATCHES.title,
+                Selectable.FAR_READS.title)) {
             assertThat(comparison.rounds(workload, "etcd", Figure.FAILURES))
                     .as(workload)
                     .containsExactly(0.0);
         }
-        assertThat(comparison.rounds(SettledClusters.NEAR_READS, "etcd", Figure.FAILURES))
+        assertThat(comparison.rounds(Selectable.NEAR_READS.title, "etcd", Figure.FAILURES))
                 .isEmpty();
         assertThat(directory).isEmptyDirectory();
     }

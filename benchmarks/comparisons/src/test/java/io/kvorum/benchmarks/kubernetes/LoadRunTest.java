@@ -14,7 +14,6 @@ import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.netty.NettyChannelBuilder;
 import io.kvorum.benchmarks.load.LoadConnections;
-import io.kvorum.benchmarks.usage.Usage;
 import io.kvorum.server.Kvorum;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -34,11 +33,9 @@ final class LoadRunTest {
     private final Kvorum member = Kvorum.embedded().inMemory().port(0).start();
     private final RunResult result = new RunResult("kvorum");
 
-    private record Member(StoreClient client, String prefix, boolean allowsCompaction) implements Target {
-        @Override
-        public Usage observe(long dataBytes) {
-            return new Usage(Double.NaN, Double.NaN, Double.NaN, Double.NaN);
-        }
+    private static Target target(StoreClient client, String prefix, boolean allowsCompaction) {
+        Target.Usage unknown = new Target.Usage(Double.NaN, Double.NaN, Double.NaN, Double.NaN);
+        return new Target(client, prefix, allowsCompaction, dataBytes -> unknown, () -> Long.MAX_VALUE);
     }
 
     /** Changes what the client receives from one method. */
@@ -103,7 +100,7 @@ final class LoadRunTest {
 
     private void run(Fault fault) throws InterruptedException {
         try (StoreClient client = connect(fault)) {
-            new LoadRun(scenario(), new Member(client, "/registry/", true), result, new PrintWriter(new StringWriter()))
+            new LoadRun(scenario(), target(client, "/registry/", true), result, new PrintWriter(new StringWriter()))
                     .run();
         }
     }

@@ -51,9 +51,9 @@ final class ReportTest {
     @Test
     void plotsShowTheUpdatePhaseOfTheSeriesThatWereObserved() {
         RunResult result = new RunResult("kvorum");
-        result.add(new Sample(Sample.Phase.LOAD, 1, Map.of(Series.RESIDENT, 1.0)));
-        result.add(new Sample(Sample.Phase.UPDATES, 1, Map.of(Series.DISK, 50.0)));
-        result.add(new Sample(Sample.Phase.UPDATES, 2, Map.of(Series.DISK, 100.0)));
+        result.samples().add(new Sample(Sample.Phase.LOAD, 1, Map.of(Series.RESIDENT, 1.0)));
+        result.samples().add(new Sample(Sample.Phase.UPDATES, 1, Map.of(Series.DISK, 50.0)));
+        result.samples().add(new Sample(Sample.Phase.UPDATES, 2, Map.of(Series.DISK, 100.0)));
         assertThat(new Report(List.of(result), true).svg())
                 .contains(Series.DISK.title(), "points='185.0,67.5 370.0,0.0'")
                 .doesNotContain(Series.RESIDENT.title());

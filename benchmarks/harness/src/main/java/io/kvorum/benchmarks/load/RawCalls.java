@@ -67,12 +67,9 @@ public final class RawCalls {
     }
 
     /** Opens a bidirectional stream whose responses are never held back. */
-    public static ClientCall<byte[], byte[]> stream(
-            Channel channel,
-            MethodDescriptor<byte[], byte[]> method,
-            Consumer<byte[]> onResponse,
-            Consumer<Status> onClose) {
-        ClientCall<byte[], byte[]> call = channel.newCall(method, CallOptions.DEFAULT);
+    public static <T> ClientCall<byte[], T> stream(
+            Channel channel, MethodDescriptor<byte[], T> method, Consumer<T> onResponse, Consumer<Status> onClose) {
+        ClientCall<byte[], T> call = channel.newCall(method, CallOptions.DEFAULT);
         call.start(listener(onResponse, onClose), new Metadata());
         call.request(Integer.MAX_VALUE);
         return call;

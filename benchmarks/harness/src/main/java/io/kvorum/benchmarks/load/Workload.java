@@ -27,21 +27,17 @@ public record Workload(
     public static final int BATCH_KEYS = 100;
     private static final String RANGE_PREFIX = "r/";
     private static final ByteString SINGLE_KEY = ByteString.copyFromUtf8("single-key");
+    private static final LongFunction<ByteString> VALUES = values(512, VALUE_BYTES);
 
     /** Puts of 8-byte keys, spread over {@code keys} of them, with values that do not compress. */
     public static Workload puts(int clients, int connections, long keys) {
-        LongFunction<ByteString> values = values();
-        return new Workload(RawCalls.PUT, n -> put(key(mix(n) % keys), values.apply(n)), clients, connections);
+        return new Workload(RawCalls.PUT, n -> put(key(mix(n) % keys), value(n)), clients, connections);
     }
 
     /** Transactions that compare a key and write it, as an API server of Kubernetes does. The comparison always holds. */
     public static Workload transactions(int clients, int connections, long keys) {
-        LongFunction<ByteString> values = values();
         return new Workload(
-                RawCalls.TXN,
-                n -> guardedPut(key(mix(n) % keys), values.apply(n)).toByteArray(),
-                clients,
-                connections);
+                RawCalls.TXN, n -> guardedPut(key(mix(n) % keys), value(n)).toByteArray(), clients, connections);
     }
 
     /** A transaction whose comparison always holds. */
@@ -75,20 +71,18 @@ public record Workload(
 
     /** Stores what the reading workloads read. */
     public static Workload rangeFill() {
-        LongFunction<ByteString> values = values();
         return new Workload(
                 RawCalls.PUT,
                 n -> n == 0
-                        ? put(SINGLE_KEY, values.apply(0))
-                        : put(ByteString.copyFromUtf8(RANGE_PREFIX + String.format("%06d", n)), values.apply(n)),
+                        ? put(SINGLE_KEY, value(0))
+                        : put(ByteString.copyFromUtf8(RANGE_PREFIX + String.format("%06d", n)), value(n)),
                 64,
                 8);
     }
 
     /** Stores {@code n}-th of many different 16-byte keys. */
     public static Workload bulkFill() {
-        LongFunction<ByteString> values = values();
-        return new Workload(RawCalls.PUT, n -> put(bulkKey(n), values.apply(n)), 1000, 100);
+        return new Workload(RawCalls.PUT, n -> put(bulkKey(n), value(n)), 1000, 100);
     }
 
     /** Gets of keys that {@link #bulkFill} has stored, in no order. */
@@ -105,16 +99,14 @@ public record Workload(
 
     /** Puts to keys that {@link #bulkFill} has stored, in no order. */
     public static Workload bulkPuts(int clients, int connections, long keys) {
-        LongFunction<ByteString> values = values();
-        return new Workload(RawCalls.PUT, n -> put(bulkKey(mix(n) % keys), values.apply(n)), clients, connections);
+        return new Workload(RawCalls.PUT, n -> put(bulkKey(mix(n) % keys), value(n)), clients, connections);
     }
 
     /** Stores the keys of {@link #bulkFill} from number {@code from} to before {@code to}, {@link #BATCH_KEYS} in each transaction. */
     public static Workload batchFill(long from, long to) {
-        LongFunction<ByteString> values = values();
         return batches(
                 to - from,
-                n -> PutRequest.newBuilder().setKey(bulkKey(from + n)).setValue(values.apply(from + n)));
+                n -> PutRequest.newBuilder().setKey(bulkKey(from + n)).setValue(value(from + n)));
     }
 
     /** Executes {@code count} puts, {@link #BATCH_KEYS} in each transaction. That takes {@link #batchesFor} requests. */
@@ -168,9 +160,9 @@ public record Workload(
         return (mixed ^ mixed >>> 29) & Long.MAX_VALUE;
     }
 
-    /** Values of {@link #VALUE_BYTES} that do not compress. */
-    public static LongFunction<ByteString> values() {
-        return values(512, VALUE_BYTES);
+    /** A value of {@link #VALUE_BYTES} that does not compress. */
+    public static ByteString value(long number) {
+        return VALUES.apply(number);
     }
 
     /** Repeats after {@code count} values. */

@@ -37,14 +37,8 @@ public record ServerCounters(
         return new ServerCounters(
                 mean(members.stream().map(ClientAddress::metrics).toList()),
                 ProcessUsage.cpuSeconds(pids),
-                ProcessUsage.HAS_PROC
-                        ? pids.stream()
-                                .mapToDouble(ProcessUsage::compilerSeconds)
-                                .sum()
-                        : Double.NaN,
-                ProcessUsage.HAS_PROC
-                        ? pids.stream().mapToDouble(ProcessUsage::readBytes).sum()
-                        : Double.NaN);
+                pids.stream().mapToDouble(ProcessUsage::compilerSeconds).sum(),
+                pids.stream().mapToDouble(ProcessUsage::readBytes).sum());
     }
 
     /** The mean of each series. The pages are in Prometheus's text format, one for each member. */

@@ -2,6 +2,7 @@ package io.kvorum.benchmarks.result;
 
 import io.kvorum.benchmarks.profile.Profile;
 import io.kvorum.benchmarks.server.ServerCommand;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.EnumMap;
 import java.util.List;
@@ -41,5 +42,5 @@ public interface Trial {
     default void prepare(ServerCommand command) throws InterruptedException {}
 
     /** @param progress takes what is to be known besides the figures */
-    List<Result> measure(ServerCommand command, PrintWriter progress) throws InterruptedException;
+    List<Result> measure(ServerCommand command, PrintWriter progress) throws IOException, InterruptedException;
 }

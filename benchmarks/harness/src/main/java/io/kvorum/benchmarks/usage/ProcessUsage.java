@@ -33,9 +33,9 @@ public final class ProcessUsage {
         return seconds(read(pid, "stat"), SYSTEM_TIME_OF_CHILDREN);
     }
 
-    /** The part of that time in a JVM's compiler threads that still exist. Needs {@link #HAS_PROC}. */
+    /** The part of that time in a JVM's compiler threads that still exist; NaN without {@link #HAS_PROC}. */
     public static double compilerSeconds(long pid) {
-        double seconds = 0;
+        double seconds = HAS_PROC ? 0 : Double.NaN;
         for (String thread : Objects.requireNonNullElse(new File("/proc/" + pid + "/task").list(), new String[0])) {
             try {
                 String stat = read(pid, "task/" + thread + "/stat");
@@ -70,9 +70,9 @@ public final class ProcessUsage {
         return number(read(pid, "io"), "write_bytes:");
     }
 
-    /** Bytes that the process has read from a device so far, also through mapped files. Needs {@link #HAS_PROC}. */
-    public static long readBytes(long pid) {
-        return number(read(pid, "io"), "read_bytes:");
+    /** Bytes that the process has read from a device so far, also through mapped files; NaN without {@link #HAS_PROC}. */
+    public static double readBytes(long pid) {
+        return HAS_PROC ? number(read(pid, "io"), "read_bytes:") : Double.NaN;
     }
 
     /** Resident bytes without a file behind them, such as heaps and stacks. The system can reclaim the others. Needs {@link #HAS_PROC}. */

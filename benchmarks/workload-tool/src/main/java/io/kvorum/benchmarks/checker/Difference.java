@@ -16,7 +16,6 @@ import java.util.stream.Collectors;
 
 /** The target behaved differently from the recorded server. */
 final class Difference extends Exception {
-    private static final long serialVersionUID = 1;
     private static final int MAX_BYTES = 60;
     private static final int MAX_CHARACTERS = 400;
 

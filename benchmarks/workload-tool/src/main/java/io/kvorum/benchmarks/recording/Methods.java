@@ -23,7 +23,6 @@ public final class Methods {
     public static final String RANGE = "etcdserverpb.KV/Range";
     public static final String RANGE_STREAM = "etcdserverpb.KV/RangeStream";
     public static final String PUT = "etcdserverpb.KV/Put";
-    public static final String DELETE_RANGE = "etcdserverpb.KV/DeleteRange";
     public static final String TXN = "etcdserverpb.KV/Txn";
     public static final String COMPACT = "etcdserverpb.KV/Compact";
     public static final String WATCH = "etcdserverpb.Watch/Watch";
@@ -31,7 +30,6 @@ public final class Methods {
     public static final String LEASE_REVOKE = "etcdserverpb.Lease/LeaseRevoke";
     public static final String LEASE_KEEP_ALIVE = "etcdserverpb.Lease/LeaseKeepAlive";
     public static final String LEASE_TIME_TO_LIVE = "etcdserverpb.Lease/LeaseTimeToLive";
-    public static final String LEASE_LEASES = "etcdserverpb.Lease/LeaseLeases";
     public static final String SNAPSHOT = "etcdserverpb.Maintenance/Snapshot";
     public static final String OBSERVE = "v3electionpb.Election/Observe";
 

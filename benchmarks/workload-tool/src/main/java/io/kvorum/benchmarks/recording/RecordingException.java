@@ -4,7 +4,6 @@ import java.io.IOException;
 
 /** A file cannot be used as a recording. The message names the file and the remedy. */
 public final class RecordingException extends IOException {
-    private static final long serialVersionUID = 1;
 
     public RecordingException(String message) {
         super(message);

@@ -208,8 +208,8 @@ final class Applications {
         send(Methods.RANGE, ALL + "revision: 5");
         send(Methods.RANGE, ALL + "keys_only: true");
         send(Methods.LEASE_TIME_TO_LIVE, "ID: 77 keys: true");
-        call(client, Methods.LEASE_LEASES, "");
-        send(Methods.DELETE_RANGE, "key: 'app/old' prev_kv: true");
+        call(client, "etcdserverpb.Lease/LeaseLeases", "");
+        send("etcdserverpb.KV/DeleteRange", "key: 'app/old' prev_kv: true");
         send(Methods.PUT, "key: 'app/old'");
         send(
                 Methods.TXN,

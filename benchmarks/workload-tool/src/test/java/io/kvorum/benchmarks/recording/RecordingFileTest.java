@@ -43,7 +43,7 @@ final class RecordingFileTest {
                     .addRoles("name")
                     .build()),
             new Entry.StateEnd(true),
-            new Entry.Open(1, 10, 2, "name", Methods.DELETE_RANGE),
+            new Entry.Open(1, 10, 2, "name", "etcdserverpb.KV/DeleteRange"),
             new Entry.Request(
                     1, 11, DeleteRangeRequest.newBuilder().setKey(NAME).build().toByteString()),
             new Entry.Response(

@@ -10,6 +10,7 @@ import io.kvorum.server.Kvorum;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -58,7 +59,7 @@ final class OperationTest {
 
     private Map<String, Timing> run(Operation.Steps steps, int size) throws InterruptedException {
         ClientAddress address =
-                new ClientAddress(URI.create(member.clientEndpoint()).getPort(), false);
+                new ClientAddress(URI.create(member.clientEndpoint()).getPort(), false, Optional.empty());
         Stopwatch stopwatch = new Stopwatch(List.of(), 0);
         try (Session session = new Session(count -> new LoadConnections(address, count), stopwatch)) {
             steps.run(session, size);

@@ -8,6 +8,7 @@ import io.kvorum.benchmarks.load.Measurement;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.junit.jupiter.api.AfterEach;
@@ -44,7 +45,7 @@ final class HttpDriverTest {
     }
 
     private HttpDriver driver() {
-        return new HttpDriver(new ClientAddress(server.getAddress().getPort(), false), SELF);
+        return new HttpDriver(new ClientAddress(server.getAddress().getPort(), false, Optional.empty()), SELF);
     }
 
     @Test

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.junit.jupiter.api.AfterEach;
@@ -58,7 +59,7 @@ final class WaitingClientsTest {
     @ParameterizedTest
     @EnumSource
     void allWaitAndOneWriteWakesThem(Waiting kind) throws Exception {
-        ClientAddress address = new ClientAddress(server.getAddress().getPort(), false);
+        ClientAddress address = new ClientAddress(server.getAddress().getPort(), false, Optional.empty());
         try (WaitingClients clients = new WaitingClients(address, kind, 20)) {
             clients.open();
             assertThat(waiting).hasSize(20);

@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -56,7 +57,7 @@ final class RunningClusterTest {
     }
 
     private static ClientAddress address(Kvorum member) {
-        return new ClientAddress(URI.create(member.clientEndpoint()).getPort(), false);
+        return new ClientAddress(URI.create(member.clientEndpoint()).getPort(), false, Optional.empty());
     }
 
     @Test

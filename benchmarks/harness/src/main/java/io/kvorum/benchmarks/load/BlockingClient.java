@@ -140,8 +140,18 @@ public record BlockingClient(Channel channel, long timeoutSeconds) {
                 .thenApply(bytes -> parse(method, bytes, response));
     }
 
+    /** The result waits for the call's status, and fails with a {@link io.grpc.StatusRuntimeException}. */
     public <T> CompletableFuture<T> start(MethodDescriptor<byte[], T> method, byte[] request) {
-        return RawCalls.call(channel, method, options(), request);
+        CompletableFuture<T> response = new CompletableFuture<>();
+        CompletableFuture<T> result = new CompletableFuture<>();
+        RawCalls.send(channel.newCall(method, options()), request, RawCalls.listener(response::complete, status -> {
+            if (status.isOk() && response.isDone()) {
+                result.complete(response.join());
+            } else {
+                result.completeExceptionally(status.asRuntimeException());
+            }
+        }));
+        return result;
     }
 
     public static <T> T parse(String method, byte[] response, Parser<T> parser) {

@@ -18,10 +18,6 @@ import java.util.function.Function;
 public record ClientAddress(int port, boolean tls, Optional<TlsFiles> credentials) {
     private static final int TIMEOUT_MILLIS = 10_000;
 
-    public ClientAddress(int port, boolean tls) {
-        this(port, tls, Optional.empty());
-    }
-
     /** Makes calls on a new connection, each with this timeout. */
     public <T> T call(long timeoutSeconds, Function<BlockingClient, T> calls) {
         try (LoadConnections connection = new LoadConnections(this, 1)) {

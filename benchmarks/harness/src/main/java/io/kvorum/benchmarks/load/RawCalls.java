@@ -11,7 +11,6 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /**
@@ -51,21 +50,6 @@ public final class RawCalls {
         call.halfClose();
     }
 
-    /** Starts a unary call. The result waits for its status, and fails with a {@link io.grpc.StatusRuntimeException}. */
-    public static <T> CompletableFuture<T> call(
-            Channel channel, MethodDescriptor<byte[], T> method, CallOptions options, byte[] request) {
-        CompletableFuture<T> response = new CompletableFuture<>();
-        CompletableFuture<T> result = new CompletableFuture<>();
-        send(channel.newCall(method, options), request, listener(response::complete, status -> {
-            if (status.isOk() && response.isDone()) {
-                result.complete(response.join());
-            } else {
-                result.completeExceptionally(status.asRuntimeException());
-            }
-        }));
-        return result;
-    }
-
     /** Opens a bidirectional stream whose responses are never held back. */
     public static <T> ClientCall<byte[], T> stream(
             Channel channel, MethodDescriptor<byte[], T> method, Consumer<T> onResponse, Consumer<Status> onClose) {
@@ -80,7 +64,7 @@ public final class RawCalls {
         return listener(response -> {}, action);
     }
 
-    private static <T> ClientCall.Listener<T> listener(Consumer<T> onResponse, Consumer<Status> onClose) {
+    static <T> ClientCall.Listener<T> listener(Consumer<T> onResponse, Consumer<Status> onClose) {
         return new ClientCall.Listener<>() {
             @Override
             public void onMessage(T response) {

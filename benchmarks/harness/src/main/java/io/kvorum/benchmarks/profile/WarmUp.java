@@ -4,6 +4,7 @@ import io.kvorum.benchmarks.load.BlockingClient;
 import io.kvorum.benchmarks.load.ClientAddress;
 import io.kvorum.benchmarks.load.LoadConnections;
 import io.kvorum.benchmarks.server.MeasuredServer;
+import java.io.IOException;
 import java.util.List;
 import java.util.function.Supplier;
 
@@ -28,20 +29,20 @@ public record WarmUp(double windowSeconds, double secondsMax) {
 
     /** A short run of the workload, on an empty store. */
     public interface Pass {
-        void run() throws InterruptedException;
+        void run() throws IOException, InterruptedException;
     }
 
     public boolean isSkipped() {
         return secondsMax == 0;
     }
 
-    /** Deletes the keys under the prefix, which ends with a slash, and all history after each pass. */
-    public void run(MeasuredServer server, String prefix, Pass pass) throws InterruptedException {
+    /** After each pass, deletes the keys that {@link BlockingClient#keysUnder} selects, and all history. */
+    public void run(MeasuredServer server, String prefix, Pass pass) throws IOException, InterruptedException {
         run(server.addresses(), () -> ServerCounters.read(server), prefix, pass);
     }
 
     void run(List<ClientAddress> members, Supplier<ServerCounters> counters, String prefix, Pass pass)
-            throws InterruptedException {
+            throws IOException, InterruptedException {
         if (isSkipped()) {
             return;
         }

@@ -11,6 +11,7 @@ import io.grpc.netty.NettyServerBuilder;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
@@ -36,7 +37,7 @@ final class DriverTest {
                         .build())
                 .build()
                 .start();
-        return new LoadConnections(new ClientAddress(server.getPort(), false), connections);
+        return new LoadConnections(new ClientAddress(server.getPort(), false, Optional.empty()), connections);
     }
 
     private ServerCall.Listener<byte[]> listener(ServerCall<byte[], byte[]> call, Behaviour behaviour) {

@@ -14,6 +14,7 @@ import io.kvorum.api.etcdserverpb.LeaseKeepAliveRequest;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -93,7 +94,8 @@ final class KeepAliveDriverTest {
 
     @Test
     void everyClientKeepsItsOwnLeaseAndOneThatIsLostIsAFailure() throws Exception {
-        try (LoadConnections connections = new LoadConnections(new ClientAddress(server.getPort(), false), 2)) {
+        try (LoadConnections connections =
+                new LoadConnections(new ClientAddress(server.getPort(), false, Optional.empty()), 2)) {
             Measurement measured = new KeepAliveDriver(
                             connections, List.of(ProcessHandle.current().pid()))
                     .run(4, Long.MAX_VALUE, 0.1);

@@ -12,6 +12,7 @@ import io.kvorum.server.Kvorum;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -20,7 +21,7 @@ import org.junit.jupiter.api.Test;
 final class WarmUpTest {
     private final Kvorum member = Kvorum.embedded().inMemory().port(0).start();
     private final ClientAddress address =
-            new ClientAddress(URI.create(member.clientEndpoint()).getPort(), false);
+            new ClientAddress(URI.create(member.clientEndpoint()).getPort(), false, Optional.empty());
     private int passes;
     private double compilerSeconds;
 
@@ -30,7 +31,7 @@ final class WarmUpTest {
     }
 
     /** Each pass takes 100 s of CPU time, of which the compilers take the next of these. */
-    private void warmUp(WarmUp warmUp, double... shares) throws InterruptedException {
+    private void warmUp(WarmUp warmUp, double... shares) throws Exception {
         warmUp.run(
                 List.of(address),
                 () -> new ServerCounters(Map.of(), 100.0 * passes, compilerSeconds, 0),
@@ -42,7 +43,7 @@ final class WarmUpTest {
     }
 
     @Test
-    void itEndsWhenTheCompilersHaveSettledAndLeavesNeitherKeysNorHistory() throws InterruptedException {
+    void itEndsWhenTheCompilersHaveSettledAndLeavesNeitherKeysNorHistory() throws Exception {
         member.client().put("other", "stays");
 
         warmUp(new WarmUp(0, Double.POSITIVE_INFINITY), 40, 20, 6, 4, 1);
@@ -56,7 +57,7 @@ final class WarmUpTest {
     }
 
     @Test
-    void itIsLimitedOrSkipped() throws InterruptedException {
+    void itIsLimitedOrSkipped() throws Exception {
         warmUp(WarmUp.NONE);
         warmUp(new WarmUp(0, Double.MIN_VALUE), 40, 40);
 

@@ -128,7 +128,7 @@ public final class PerformanceCheck implements Check {
     private Trial replay(String option, String location, double secondsMax) {
         Pace pace = new Pace(Double.POSITIVE_INFINITY, copies, secondsMax);
         try {
-            return new RecordingTrial(new RecordingIndex(Recordings.open(location, archiveKeyFile)), pace);
+            return new RecordingTrial(new RecordingIndex(Recordings.open(location, archiveKeyFile)), pace, warmUp());
         } catch (IOException unusable) {
             throw new IllegalArgumentException(option + ": " + unusable.getMessage(), unusable);
         }

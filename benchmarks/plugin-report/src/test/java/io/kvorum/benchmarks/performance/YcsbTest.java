@@ -20,6 +20,7 @@ import io.kvorum.benchmarks.result.Trial;
 import io.kvorum.server.Kvorum;
 import java.net.URI;
 import java.util.List;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.LongConsumer;
 import java.util.stream.IntStream;
@@ -40,7 +41,7 @@ final class YcsbTest {
             .setting("row-cache-bytes", "" + (32 << 20) / SCALE)
             .start();
     private final ClientAddress address =
-            new ClientAddress(URI.create(member.clientEndpoint()).getPort(), false);
+            new ClientAddress(URI.create(member.clientEndpoint()).getPort(), false, Optional.empty());
     private final ClientPool clients = new ClientPool(
             new LoadConnections(address, 1), List.of(), () -> ServerCounters.read(List.of(address), List.of()));
 

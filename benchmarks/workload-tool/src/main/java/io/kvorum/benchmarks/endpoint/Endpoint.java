@@ -43,7 +43,6 @@ import java.util.concurrent.ConcurrentHashMap;
  * {@code --user}, or else a random one. A failed call throws {@link StatusRuntimeException}. Thread-safe.
  */
 public final class Endpoint implements AutoCloseable {
-    /** As both the key and the end of a range, selects all keys. */
     public static final ByteString ALL_KEYS = BlockingClient.ALL_KEYS;
 
     private static final String ROOT = "root";

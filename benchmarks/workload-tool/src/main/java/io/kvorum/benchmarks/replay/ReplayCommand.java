@@ -3,6 +3,7 @@ package io.kvorum.benchmarks.replay;
 import com.google.common.base.Preconditions;
 import com.google.common.primitives.Doubles;
 import io.kvorum.benchmarks.endpoint.Endpoint;
+import io.kvorum.benchmarks.profile.WarmUp;
 import io.kvorum.benchmarks.recording.RecordingReader;
 import io.kvorum.benchmarks.result.BaselineReport;
 import io.kvorum.benchmarks.result.Rounds;
@@ -71,7 +72,11 @@ public final class ReplayCommand implements Callable<Integer> {
                     failed = tally.failed > 0;
                 }
             } else {
-                var results = Rounds.ofTrials(List.of(new RecordingTrial(recording, pace)), commands, rounds, out);
+                RecordingTrial trial = new RecordingTrial(recording, pace, WarmUp.NONE);
+                var results = new Rounds<>(commands, out).run(rounds, List.of((server, round) -> {
+                    out.println(server.name() + ", round " + round + ":");
+                    return trial.measure(server, out);
+                }));
                 out.print(new BaselineReport(results).table());
                 out.println(
                         "\nThe servers were cold: each was measured from its start. In the first minutes, Kvorum's figures"

@@ -44,6 +44,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
@@ -92,8 +93,8 @@ final class CheckTest {
 
     private int check(Path file, int port, Duration timeout, UnaryOperator<Message> fault) throws Exception {
         printed.getBuffer().setLength(0);
-        try (Endpoint target = new Endpoint(
-                        new LoadConnections(List.of(new ClientAddress(port, false)), 1, new FaultyServer(fault)));
+        try (Endpoint target = new Endpoint(new LoadConnections(
+                        List.of(new ClientAddress(port, false, Optional.empty())), 1, new FaultyServer(fault)));
                 RecordingReader reader = RecordingReader.open(file)) {
             return CheckCommand.check(reader, target, timeout, false, new PrintWriter(printed));
         }

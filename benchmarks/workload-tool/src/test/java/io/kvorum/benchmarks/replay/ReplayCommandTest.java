@@ -10,7 +10,11 @@ import io.kvorum.api.etcdserverpb.RangeRequest;
 import io.kvorum.api.etcdserverpb.RangeResponse;
 import io.kvorum.benchmarks.endpoint.Endpoint;
 import io.kvorum.benchmarks.endpoint.EndpointOptions;
+import io.kvorum.benchmarks.load.BlockingClient;
+import io.kvorum.benchmarks.profile.WarmUp;
 import io.kvorum.benchmarks.recording.Completeness;
+import io.kvorum.benchmarks.recording.Entry;
+import io.kvorum.benchmarks.recording.RecordingReader;
 import io.kvorum.benchmarks.workload.WorkloadCommand;
 import io.kvorum.server.Kvorum;
 import java.io.IOException;
@@ -121,6 +125,30 @@ final class ReplayCommandTest {
                         "| Compact | 1 |",
                         "Calls that cannot be replayed: " + copies);
         assertKeys(copies, "a=2", "bypassed=3");
+    }
+
+    @Test
+    void eachPassOfAWarmUpFindsAnEmptyServer() throws Exception {
+        Path file = ScriptedRecording.write(directory.resolve("recording"), """
+                lease 7
+                key key:'leased' create_revision:20 mod_revision:20 version:1 lease:7
+                role name:'root'
+                user name:'root' roles:'root'
+                start with authentication
+                as root
+                1 Put key:'a'
+                1 < header{revision:101}
+                change header{revision:101} events{kv{key:'a'}}
+                """, completeness);
+        try (RecordingReader reader = RecordingReader.open(file);
+                RecordingIndex recording = new RecordingIndex(reader)) {
+            RecordingTrial trial = new RecordingTrial(recording, new Pace(1, 2, 60), WarmUp.FULL);
+            for (int pass = 0; pass < 2; pass++) {
+                trial.rehearse(target);
+                new BlockingClient(target.channel(0, Entry.ANONYMOUS), 60).deleteUnder("");
+            }
+        }
+        target.requireEmpty();
     }
 
     @Test

@@ -83,7 +83,8 @@ final class ReleaseIT {
                 .map(line -> line.replaceFirst(" +#.*", ""))
                 .toList();
 
-        try (ServerProcess server = ServerProcess.packagedIn(home.resolve("kvorum-" + VERSION), home)) {
+        try (ServerProcess server =
+                ServerProcess.packagedIn(home.resolve("kvorum-" + VERSION), home, "--prepare-after=0s")) {
             server.start();
             String record = commands.get(0).replace("http://127.0.0.1:2379", server.endpoint());
             shell.succeed("""

@@ -120,6 +120,31 @@ final class StagesTest {
     }
 
     @Test
+    void aRunThatNeverCompletesIsReportedAndDoesNotBlockTheNextTerm() {
+        List<CompletableFuture<Void>> runs = new ArrayList<>();
+        context.repeatWhileResponsible(Duration.ofSeconds(25), () -> {
+            runs.add(new CompletableFuture<>());
+            return runs.get(runs.size() - 1);
+        });
+        listeners.get(0).accept(true);
+        simulation.runFor(Duration.ofSeconds(90));
+        assertThat(thrown).isEmpty();
+        simulation.runFor(Duration.ofSeconds(50));
+        assertThat(thrown).hasSize(2).allMatch(error -> error.toString().contains("has not completed"));
+
+        listeners.get(0).accept(false);
+        simulation.runFor(Duration.ofSeconds(25));
+        listeners.get(0).accept(true);
+        simulation.runFor(Duration.ofSeconds(25));
+        assertThat(runs).hasSize(2);
+
+        runs.get(0).complete(null);
+        simulation.runFor(Duration.ofSeconds(25));
+        assertThat(runs).as("runs after the stale one has completed").hasSize(2);
+        assertThat(thrown).hasSize(2);
+    }
+
+    @Test
     void backgroundWorkThatThrowsIsRepeated() {
         context.repeatWhileResponsible(Duration.ofSeconds(1), () -> CompletableFuture.completedFuture(fail()));
         listeners.get(0).accept(true);

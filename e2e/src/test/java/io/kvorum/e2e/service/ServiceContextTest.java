@@ -12,6 +12,7 @@ import io.kvorum.api.answer.PutAnswer;
 import io.kvorum.api.answer.WatchAnswer;
 import io.kvorum.api.authpb.UserAddOptions;
 import io.kvorum.api.error.ErrorCode;
+import io.kvorum.api.error.KvorumException;
 import io.kvorum.api.etcdserverpb.AuthUserAddRequest;
 import io.kvorum.api.etcdserverpb.PutRequest;
 import io.kvorum.api.etcdserverpb.RangeRequest;
@@ -196,6 +197,21 @@ final class ServiceContextTest {
                 () -> watched.stream().anyMatch(response -> response.toMessage().getEventsCount() > 0),
                 60,
                 "the event");
+    }
+
+    @Test
+    void svc9_aDeniedRequestOfBackgroundWorkCountsOnce() {
+        String failures = "kvorum_service_failures_total.*second.*";
+        long before = Http.metric(member.member().clientEndpoint(), failures);
+        KvorumException denied =
+                Await.result(Stages.of(reply -> second.services.call(second.context.ownContext(), PUT, reply))
+                        .handle((response, error) -> (KvorumException) error));
+        second.context.executor().execute(() -> {
+            throw denied;
+        });
+        onThreadOf(second, () -> "the previous task has run");
+
+        assertThat(Http.metric(member.member().clientEndpoint(), failures)).isEqualTo(before + 1);
     }
 
     private static Object put(TrialService service, RequestContext context) {

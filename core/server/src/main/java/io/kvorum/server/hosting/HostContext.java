@@ -64,7 +64,8 @@ final class HostContext implements ServiceContext, AutoCloseable {
             List<Runnable> due = early == null ? List.of() : early;
             early = null;
             // Each on its own, so that an exception does not drop the others.
-            due.forEach(task -> lane.run(() -> whileOpen(task), lane.failures::onBackgroundError));
+            due.forEach(task ->
+                    lane.run(ServiceFailures.BACKGROUND, () -> whileOpen(task), lane.failures::onBackgroundError));
         });
     }
 
@@ -97,7 +98,7 @@ final class HostContext implements ServiceContext, AutoCloseable {
 
     @Override
     public Executor executor() {
-        return task -> lane.execute(task, lane.failures::onBackgroundError);
+        return task -> lane.execute(ServiceFailures.BACKGROUND, task, lane.failures::onBackgroundError);
     }
 
     @Override

@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 /** Moves the calls of one RPC to its service's lane, and checks the responses. */
 final class HostedRpc<S, Q extends Message, A> {
     private final Rpc<S, Q, A> declared;
+    private final String name;
     private final S service;
     private final ServiceLane lane;
     private final CallerAccess access;
@@ -33,6 +34,7 @@ final class HostedRpc<S, Q extends Message, A> {
 
     HostedRpc(Rpc<S, Q, A> declared, Service service, ServiceLane lane, CallerAccess access, long pendingBytesMax) {
         this.declared = declared;
+        this.name = declared.method().getFullName();
         this.service = declared.service().cast(service);
         this.lane = lane;
         this.access = access;
@@ -84,7 +86,7 @@ final class HostedRpc<S, Q extends Message, A> {
                     }
                 },
                 fail);
-        ServiceCall call = ServiceCall.of(ServiceCall.Kind.UNARY, context, lane, fail);
+        ServiceCall call = ServiceCall.of(ServiceCall.Kind.UNARY, context, lane, name, fail);
         open.set(call);
         lane.unaryCalls.add(call);
         call.onCancel(() -> fail.accept(ErrorCode.CONTEXT_CANCELED.exception()));
@@ -132,8 +134,7 @@ final class HostedRpc<S, Q extends Message, A> {
         if (context.retryId().isPresent() && !handlesRequestIds) {
             refuse.accept(KvorumException.withText(
                     StatusCode.INVALID_ARGUMENT,
-                    declared.method().getFullName()
-                            + " cannot recognise a repeated request; send it without a request ID",
+                    name + " cannot recognise a repeated request; send it without a request ID",
                     Retry.NEVER));
             return false;
         }
@@ -149,8 +150,9 @@ final class HostedRpc<S, Q extends Message, A> {
         boolean valid = response instanceof Message message
                 && message.getDescriptorForType() == declared.method().getOutputType();
         if (!valid) {
-            fail.accept(lane.failures.onException(new IllegalArgumentException(
-                    "the response of " + declared.method().getFullName() + " must be a "
+            fail.accept(lane.failures.onException(
+                    name,
+                    new IllegalArgumentException("the response of " + name + " must be a "
                             + declared.method().getOutputType().getFullName())));
         }
         return valid;
@@ -158,7 +160,7 @@ final class HostedRpc<S, Q extends Message, A> {
 
     private KvorumException checked(@Nullable KvorumException error) {
         return error == null
-                ? lane.failures.onException(new IllegalArgumentException("the error of a call must not be null"))
+                ? lane.failures.onException(name, new IllegalArgumentException("the error of a call must not be null"))
                 : error;
     }
 
@@ -169,7 +171,7 @@ final class HostedRpc<S, Q extends Message, A> {
 
         CheckedSink(RequestContext context, Sink<A> client) {
             super(context, client, error -> {});
-            this.call = ServiceCall.of(ServiceCall.Kind.STREAM, context, lane, this::fail);
+            this.call = ServiceCall.of(ServiceCall.Kind.STREAM, context, lane, name, this::fail);
             this.permit = access.new Permit(context, need, call::fail);
             permit.hold();
             lane.streams.add(call);

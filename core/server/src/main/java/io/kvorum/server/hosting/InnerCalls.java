@@ -54,7 +54,7 @@ final class InnerCalls implements Filter {
 
     private void warnIfOwnUserIsDenied(ServiceCall call, KvorumException error) {
         if (error.is(ErrorCode.PERMISSION_DENIED) && own.equals(call.knownCaller())) {
-            lane.failures.onOwnUserDenied(own.user());
+            lane.failures.onOwnUserDenied(own.user(), error);
         }
     }
 }

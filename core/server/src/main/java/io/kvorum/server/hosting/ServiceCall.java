@@ -19,6 +19,7 @@ final class ServiceCall extends ForwardingContext {
     }
 
     private final ServiceLane lane;
+    private final String activity;
     private final Consumer<KvorumException> onFailure;
     private final Kind kind;
     private final CallMemory memory;
@@ -32,6 +33,7 @@ final class ServiceCall extends ForwardingContext {
     private ServiceCall(
             RequestContext caller,
             ServiceLane lane,
+            String activity,
             CancelActions cancellation,
             Consumer<KvorumException> onFailure,
             Kind kind,
@@ -39,24 +41,27 @@ final class ServiceCall extends ForwardingContext {
             Executor innerHome) {
         super(caller, cancellation);
         this.lane = lane;
+        this.activity = activity;
         this.onFailure = onFailure;
         this.kind = kind;
         this.memory = memory;
         this.innerHome = innerHome;
     }
 
-    static ServiceCall of(Kind kind, RequestContext caller, ServiceLane lane, Consumer<KvorumException> onFailure) {
-        return of(kind, caller, lane, onFailure, caller.homeExecutor());
+    static ServiceCall of(
+            Kind kind, RequestContext caller, ServiceLane lane, String activity, Consumer<KvorumException> onFailure) {
+        return of(kind, caller, lane, activity, onFailure, caller.homeExecutor());
     }
 
     private static ServiceCall of(
             Kind kind,
             RequestContext caller,
             ServiceLane lane,
+            String activity,
             Consumer<KvorumException> onFailure,
             Executor innerHome) {
-        ServiceCall call =
-                new ServiceCall(caller, lane, new CancelActions(), onFailure, kind, caller.memory(), innerHome);
+        ServiceCall call = new ServiceCall(
+                caller, lane, activity, new CancelActions(), onFailure, kind, caller.memory(), innerHome);
         caller.onCancel(call::cancel);
         return call;
     }
@@ -66,7 +71,8 @@ final class ServiceCall extends ForwardingContext {
      * applies the log would call it.
      */
     static ServiceCall background(RequestContext context, ServiceLane lane) {
-        return of(Kind.UNARY, context, lane, lane.failures::onBackgroundError, Runnable::run);
+        return of(
+                Kind.UNARY, context, lane, ServiceFailures.BACKGROUND, lane.failures::onBackgroundError, Runnable::run);
     }
 
     /**
@@ -76,6 +82,7 @@ final class ServiceCall extends ForwardingContext {
         ServiceCall inner = new ServiceCall(
                 wrapped,
                 lane,
+                activity,
                 new CancelActions(),
                 this::fail,
                 Kind.INNER,
@@ -107,7 +114,7 @@ final class ServiceCall extends ForwardingContext {
     }
 
     void execute(Runnable task) {
-        lane.execute(task, this::fail);
+        lane.execute(activity, task, this::fail);
     }
 
     /** On the lane; for the call of a client, on any thread. */
@@ -124,7 +131,14 @@ final class ServiceCall extends ForwardingContext {
     @Override
     public RequestContext detached() {
         return new ServiceCall(
-                wrapped.detached(), lane, new CancelActions(), onFailure, kind, CallMemory.UNBOUNDED, innerHome);
+                wrapped.detached(),
+                lane,
+                activity,
+                new CancelActions(),
+                onFailure,
+                kind,
+                CallMemory.UNBOUNDED,
+                innerHome);
     }
 
     @Override

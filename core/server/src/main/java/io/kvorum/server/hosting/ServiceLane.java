@@ -42,7 +42,7 @@ final class ServiceLane {
     private final Lane lane;
     private final Signal signal;
 
-    private record Task(Runnable work, Consumer<KvorumException> onFailure) {}
+    private record Task(String activity, Runnable work, Consumer<KvorumException> onFailure) {}
 
     /** @param asPlugin runs a task with the plug-in's context class loader */
     ServiceLane(String name, NodeRuntime runtime, Consumer<Runnable> asPlugin) {
@@ -62,8 +62,8 @@ final class ServiceLane {
     }
 
     /** @param onFailure gets the error for the caller if the task throws; on the lane */
-    void execute(Runnable work, Consumer<KvorumException> onFailure) {
-        tasks.add(new Task(work, onFailure));
+    void execute(String activity, Runnable work, Consumer<KvorumException> onFailure) {
+        tasks.add(new Task(activity, work, onFailure));
         signal.raise();
     }
 
@@ -78,7 +78,7 @@ final class ServiceLane {
                 return;
             }
             taskStart.set(clock.nanoseconds());
-            run(task.work(), task.onFailure());
+            run(task.activity(), task.work(), task.onFailure());
             warnIfBlocked();
             taskStart.set(NO_TASK);
         }
@@ -86,11 +86,11 @@ final class ServiceLane {
     }
 
     /** Runs a task at once. On the lane. */
-    void run(Runnable work, Consumer<KvorumException> onFailure) {
+    void run(String activity, Runnable work, Consumer<KvorumException> onFailure) {
         Throwables.guard(
                 () -> asPlugin.accept(work),
                 failure -> onFailure.accept(
-                        failure instanceof KvorumException error ? error : failures.onException(failure)));
+                        failure instanceof KvorumException error ? error : failures.onException(activity, failure)));
     }
 
     /** Logs each long task once: when a call or the shutdown must wait for it, or else when it has ended. */

@@ -56,8 +56,11 @@ public record ListenUrls(String scheme, List<URI> urls) {
                 parse(scheme, scheme + "://127.0.0.1:" + defaultPort),
                 "URLs to listen on: " + form + ".",
                 text -> {
-                    if (!Stream.of(text.split(",")).allMatch(url -> url.strip().startsWith(scheme + "://"))) {
-                        throw new IllegalArgumentException("expected " + form + "; UDP does not support TLS");
+                    if (!Stream.of(text.split(","))
+                            .map(String::strip)
+                            .allMatch(url -> url.startsWith(scheme + "://") && isValid(scheme, URI.create(url)))) {
+                        throw new IllegalArgumentException("expected " + form
+                                + (text.contains(scheme + "s://") ? "; UDP does not support TLS" : ""));
                     }
                     return parse(scheme, text);
                 });

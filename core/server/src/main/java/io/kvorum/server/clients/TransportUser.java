@@ -9,25 +9,21 @@ import io.kvorum.engine.call.Filter;
 import io.kvorum.engine.call.Invocation;
 import io.kvorum.engine.call.KnownContext;
 import io.kvorum.engine.call.Route;
+import io.kvorum.formats.log.LogThrottle;
 import io.kvorum.spi.runtime.Clock;
-import java.time.Duration;
-import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** A transport's own identity. As a filter, it tells the operator when that user lacks a permission. */
 final class TransportUser implements Filter {
     private static final Logger LOG = LoggerFactory.getLogger(TransportUser.class);
-    private static final long WARNING_INTERVAL_NANOS = Duration.ofMinutes(1).toNanos();
 
     private final String transport;
-    private final Clock clock;
-    private final AtomicLong nextWarning;
+    private final LogThrottle throttle;
 
     TransportUser(String transport, Clock clock) {
         this.transport = transport;
-        this.clock = clock;
-        this.nextWarning = new AtomicLong(clock.nanoseconds());
+        this.throttle = new LogThrottle(clock::nanoseconds);
     }
 
     static RequestContext identify(String transport, RequestContext call) {
@@ -55,9 +51,7 @@ final class TransportUser implements Filter {
     }
 
     private void warn() {
-        long now = clock.nanoseconds();
-        long due = nextWarning.get();
-        if (now - due >= 0 && nextWarning.compareAndSet(due, now + WARNING_INTERVAL_NANOS)) {
+        if (throttle.isDue(transport)) {
             LOG.warn(
                     "the client transport \"{}\" lacks a permission for a request; if its clients should have it, add the user {} with --no-password, and grant it a role",
                     transport,

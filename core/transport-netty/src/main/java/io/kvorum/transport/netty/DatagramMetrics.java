@@ -1,18 +1,15 @@
 package io.kvorum.transport.netty;
 
-import io.kvorum.spi.runtime.Clock;
+import io.kvorum.formats.log.LogThrottle;
 import io.kvorum.spi.runtime.Metrics;
 import io.kvorum.spi.runtime.NodeRuntime;
-import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The metrics and the log of one protocol's UDP sockets. Any thread. */
 final class DatagramMetrics {
     private static final Logger LOG = LoggerFactory.getLogger(DatagramMetrics.class);
-    private static final long WARNING_INTERVAL_NANOS = Duration.ofMinutes(1).toNanos();
     private static final String DROPPED = "kvorum_listener_datagrams_dropped_total";
     private static final String DROPPED_HELP =
             "Requests and responses of a plug-in's protocol that were dropped, by reason.";
@@ -24,13 +21,11 @@ final class DatagramMetrics {
     final Metrics.Counter unsent;
 
     private final String protocol;
-    private final Clock clock;
-    private final AtomicLong nextWarning;
+    private final LogThrottle throttle;
 
     DatagramMetrics(NodeRuntime runtime, String protocol) {
         this.protocol = protocol;
-        this.clock = runtime.clock();
-        this.nextWarning = new AtomicLong(clock.nanoseconds());
+        this.throttle = new LogThrottle(runtime.clock()::nanoseconds);
         Metrics metrics = runtime.metrics();
         metrics.gauge(
                 "kvorum_listener_datagrams",
@@ -50,10 +45,11 @@ final class DatagramMetrics {
 
     /** Logs at most once a minute, because a sender can repeat its datagram at no cost. */
     void logFailure(Throwable failure) {
-        long now = clock.nanoseconds();
-        long due = nextWarning.get();
-        if (now - due >= 0 && nextWarning.compareAndSet(due, now + WARNING_INTERVAL_NANOS)) {
-            LOG.warn("failed to handle a {} datagram; further failures are not logged for a minute", protocol, failure);
+        if (throttle.isDue(protocol)) {
+            LOG.warn(
+                    "failed to handle a datagram of the protocol {}; further failures are not logged for a minute",
+                    protocol,
+                    failure);
         }
     }
 }

@@ -33,7 +33,7 @@ final class RedisUdpContractTest extends ClientTransportContract {
 
             @Override
             public ClientTransport create(Config config, ClientTransportContext context) {
-                return context.listenForDatagrams(config.get(RedisPlugin.URLS), RedisHandler::new);
+                return context.listenForDatagrams(config.get(RedisPlugin.URLS), UdpHandler::new);
             }
         };
     }
@@ -71,7 +71,7 @@ final class RedisUdpContractTest extends ClientTransportContract {
 
     @Override
     protected int valueBytesMax() {
-        return 1200;
+        return UdpHandler.VALUE_BYTES_MAX;
     }
     // endregion
 }

@@ -28,7 +28,7 @@ import java.util.function.Function;
  * <tr><td>LIS-8</td><td>Each datagram gets a connection and a handler of its own. The handler receives the whole datagram once, and
  * each write sends one datagram to the sender. The connection closes as soon as no call, task or timer is pending.</td></tr>
  * <tr><td>LIS-9</td><td>A datagram's connection lasts at most five seconds. Calls that are still in progress are then cancelled, and the
- * handler receives a deadline error.</td></tr>
+ * handler receives a deadline error. Pending timers are cancelled without an error.</td></tr>
  * <tr><td>LIS-10</td><td>A socket handles at most 1,024 datagrams at once, and they count against the client memory budget. Further
  * datagrams, and responses that cannot be sent, are dropped and counted.</td></tr>
  * </table>

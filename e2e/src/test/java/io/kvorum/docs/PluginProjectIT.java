@@ -99,7 +99,8 @@ final class PluginProjectIT {
     })
     void aNewProjectPassesTheKitButForTheDecisionThatIsLeftToItsAuthor(String point, String rule) {
         assertThat(command(point)).isEqualTo(command("storage").replace("archetype-storage", "archetype-" + point));
-        assertThat(project(point).resolve("README.md")).content().containsPattern("--" + point + "s?=mine");
+        String selection = point.equals("client-transport") ? "grpc,http,mine" : "mine";
+        assertThat(project(point).resolve("README.md")).content().containsPattern("--" + point + "s?=" + selection);
 
         String output = outputs.get(points.indexOf(point));
         assertThat(output).contains(rule + " does not hold");

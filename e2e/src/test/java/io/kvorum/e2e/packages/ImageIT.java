@@ -131,10 +131,7 @@ final class ImageIT {
 
     @Test
     void withoutACommandTheDefaultsYieldToVariablesAndToEtcdsVolume() throws IOException {
-        Container command = container();
-        Path launcher = Files.writeString(directory.resolve("launcher"), "#!/bin/sh\necho \"$PWD\" \"$@\"\n");
-        assertThat(launcher.toFile().setExecutable(true, false)).isTrue();
-        command.mount(launcher, "/opt/kvorum/bin/kvorum");
+        Container command = printingLauncher();
         String etcd = "/var/lib/etcd";
         String listen = " --listen-client-urls=http://0.0.0.0:2379";
         String data = " --data-dir=/var/lib/kvorum/data";
@@ -149,8 +146,39 @@ final class ImageIT {
         command.variables("ETCD_CONFIG_FILE=" + etcd + "/etcd.yml", "ETCD_DATA_DIR=/etcd-data");
         assertThat(command.run().output()).isEqualTo("/var/lib/kvorum\n");
 
+        Files.writeString(command.host(etcd).resolve("etcd.yml"), "{\"name\":\"a\",\"listen-client-urls\":\"http://[::1]:1\"}");
+        assertThat(command.run().output()).isEqualTo("/var/lib/kvorum\n");
+
         Files.createDirectories(command.host("/var/lib/kvorum").resolve("data/member"));
-        assertThat(command.run().output()).as("existing data stays in use").isEqualTo("/var/lib/kvorum" + data + "\n");
+        assertThat(command.run().output())
+                .as("existing data stays in use")
+                .startsWith("kvorum: warning: using the data in /var/lib/kvorum/data instead of")
+                .endsWith("\n/var/lib/kvorum" + data + "\n");
+    }
+
+    @Test
+    void aChangedCommandKeepsTheDataOrWarns() throws IOException {
+        Container command = printingLauncher();
+        assertThat(command.run("--log-level=info").output()).isEqualTo("/var/lib/kvorum --log-level=info\n");
+        assertThat(command.run("etcd").output()).isEqualTo("/var/lib/etcd\n");
+
+        Files.createDirectories(command.host("/var/lib/kvorum").resolve("data/member"));
+        String kept = "/var/lib/kvorum --data-dir=/var/lib/kvorum/data";
+        assertThat(command.run("--log-level=info").output()).isEqualTo(kept + " --log-level=info\n");
+        assertThat(command.run("etcd").output()).isEqualTo("/var/lib/etcd --data-dir=/var/lib/kvorum/data\n");
+        assertThat(command.run("--data-dir", "/etcd-data").output())
+                .startsWith("kvorum: warning: starting without data in /etcd-data, although /var/lib/kvorum/data has")
+                .endsWith("\n/var/lib/kvorum --data-dir /etcd-data\n");
+
+        Files.createDirectories(command.host("/var/lib/kvorum").resolve("a.etcd/member"));
+        assertThat(command.run("--name=a").output()).isEqualTo("/var/lib/kvorum --name=a\n");
+    }
+
+    /** A container whose server only prints its working directory and its arguments. */
+    private Container printingLauncher() throws IOException {
+        Path launcher = Files.writeString(directory.resolve("launcher"), "#!/bin/sh\necho \"$PWD\" \"$@\"\n");
+        assertThat(launcher.toFile().setExecutable(true, false)).isTrue();
+        return container().mount(launcher, SERVER);
     }
 
     /** {@code MaxRAM} stands for a memory limit, or for the memory of a machine that sets none. */

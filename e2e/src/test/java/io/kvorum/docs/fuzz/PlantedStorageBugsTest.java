@@ -55,6 +55,18 @@ final class PlantedStorageBugsTest {
                 .startsWith("STO-5 does not hold");
     }
 
+    @Test
+    void aBugThatNeedsNoThreadsIsShownWithoutThem() throws Exception {
+        PlantedBug bug = PlantedBug.wholeFile("STO-5", PlantedBug.FULL, "a snapshot is not frozen")
+                .edit("WholeFileStorage", "frozen = true;", "");
+
+        assertThat(failures(bug, ".*theSearchFindsNoViolation.*"))
+                .singleElement()
+                .asString()
+                .startsWith("STO-5 does not hold")
+                .doesNotContain("Race[", "concurrent reader");
+    }
+
     private List<String> failures(PlantedBug bug, String tests) throws Exception {
         Class<?> contract = bug.mutant().load(classes).loadClass(bug.contract());
         PostDiscoveryFilter selected = test ->

@@ -76,6 +76,20 @@ final class UsageBugs {
                             write(moving);
                             rows = new RowMaps();
                             rows = moving.copy();"""),
+            wholeFile("STO-7", FULL, "reads fail while the map grows to twice its size")
+                    .edit(
+                            "WholeFileStorage",
+                            "batch.value(i));",
+                            """
+                            batch.value(i));
+                            if (rows.bytes() > mapped) {
+                                unusable = "it is unmapped";
+                                java.util.concurrent.locks.LockSupport.parkNanos(200_000);
+                                mapped *= 2;
+                                unusable = null;
+                            }""",
+                            "private boolean frozen;",
+                            "boolean frozen; long mapped = 1 << 20;"),
             wholeFile("STO-7", FULL, "a write transaction belongs to the thread that began it")
                     .edit(
                             "WholeFileStorage",

@@ -30,6 +30,7 @@ final class StorageRaces {
                 scenarios.add(afterWrites(new Race(Readers.STORAGE, writes, effort.scale(100))));
                 scenarios.add(afterWrites(new Race(Readers.SNAPSHOT, writes, effort.scale(100))));
             }
+            IntStream.range(0, effort.scale(4)).forEach(seed -> scenarios.add(growing(seed)));
             scenarios.add(afterWrites(new Race(Readers.BOTH, Writes.DEFRAGMENTS, effort.scale(20))));
         }
         scenarios.add(afterWrites(new MoveWriter(), new Race(Readers.BOTH, Writes.INSTALLS, 1 + effort.scale(12))));
@@ -53,6 +54,23 @@ final class StorageRaces {
         return steps;
     }
 
+    /**
+     * A new storage doubles up to about 12 MiB under readers, and shrinks again. An engine remaps or resizes only once at each size, so
+     * only repetition on new storages hits that moment reliably.
+     */
+    private static List<StorageStep> growing(int seed) {
+        StartReaders readers = new StartReaders(seed % 2 == 0 ? Readers.STORAGE : Readers.BOTH);
+        List<StorageStep> steps = new ArrayList<>();
+        for (int rows = 4; rows <= 512; rows *= 2) {
+            steps.addAll(List.of(readers, new Apply(1, rows, 16 << 10, 0, Target.BULK, seed + rows), new Flush(true)));
+        }
+        for (int rows : List.of(768, 240)) {
+            steps.addAll(List.of(
+                    new Apply(1, rows, 1, 100, Target.BULK, seed), readers, new Flush(true), new Defragment(true)));
+        }
+        return steps;
+    }
+
     /** Kills during flushes alone, so that a flush that is not atomic is not blamed on an operation that includes one. */
     static List<StorageStep> killedFlushes(Effort effort) {
         return IntStream.range(0, effort.scale(12))
@@ -72,8 +90,16 @@ final class StorageRaces {
     static List<StorageStep> round(Race race, int seed) {
         List<StorageStep> steps = new ArrayList<>(writes(race, seed));
         if (race.readers() == Readers.NONE) {
-            steps.addAll(0, List.of(new StorageStep.OpenCursor(seed), new StorageStep.OpenCursor(~seed)));
-            steps.addAll(List.of(new StorageStep.Read(seed), new StorageStep.FinishCursors()));
+            steps.addAll(
+                    0,
+                    List.of(
+                            new StorageStep.OpenCursor(seed),
+                            new StorageStep.OpenCursor(~seed),
+                            new StorageStep.OpenSnapshot()));
+            steps.addAll(List.of(
+                    new StorageStep.Read(seed),
+                    new StorageStep.FinishCursors(),
+                    new StorageStep.ReadSnapshot(true, seed)));
         }
         return steps;
     }

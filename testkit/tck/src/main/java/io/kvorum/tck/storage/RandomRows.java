@@ -66,6 +66,16 @@ final class RandomRows {
         return batches;
     }
 
+    /** The rows of a load, except the bulk rows that exist, which must not be written again. */
+    WriteBatch batch(StorageStep.Load step) {
+        WriteBatch batch = new WriteBatch();
+        replacement(step).stream()
+                .filter(row -> !row.keyspace().equals(StorageSession.BULK)
+                        || !model.rows(row.keyspace()).containsKey(row.key()))
+                .forEach(row -> batch.put(row.keyspace(), row.key(), row.value()));
+        return batch;
+    }
+
     /** Sorted rows for a load. Some have the keys of existing rows, with other values. */
     List<StorageRow> replacement(StorageStep.Load step) {
         SplittableRandom random = new SplittableRandom(step.seed());

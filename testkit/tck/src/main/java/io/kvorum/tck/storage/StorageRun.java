@@ -87,7 +87,9 @@ final class StorageRun implements AutoCloseable {
 
     private void perform(StorageStep step) {
         if (step instanceof Apply apply) {
-            apply(apply);
+            apply(rows.batches(apply));
+        } else if (step instanceof StorageStep.ApplyRows apply) {
+            apply(List.of(rows.batch(apply.of())));
         } else if (step instanceof StorageStep.Flush request) {
             flush(request.awaited());
         } else if (step instanceof StorageStep.Read read) {
@@ -128,8 +130,8 @@ final class StorageRun implements AutoCloseable {
         }
     }
 
-    private void apply(Apply step) {
-        List<WriteBatch> batches = prepare(step);
+    private void apply(List<WriteBatch> batches) {
+        prepare(batches);
         killable(
                 "STO-3",
                 () -> batches.forEach(batch -> {
@@ -139,8 +141,7 @@ final class StorageRun implements AutoCloseable {
                 }));
     }
 
-    private List<WriteBatch> prepare(Apply step) {
-        List<WriteBatch> batches = rows.batches(step);
+    private List<WriteBatch> prepare(List<WriteBatch> batches) {
         batches.forEach(model::apply);
         batches.forEach(readers::beforeApply);
         applied.addAll(batches);
@@ -180,7 +181,8 @@ final class StorageRun implements AutoCloseable {
             startLoad(replacement, midway);
             return;
         }
-        List<WriteBatch> batches = step.midway() == StorageStep.Midway.APPLY ? prepare(Apply.FEW_ROWS) : List.of();
+        List<WriteBatch> batches =
+                step.midway() == StorageStep.Midway.APPLY ? prepare(rows.batches(Apply.FEW_ROWS)) : List.of();
         ListedRows source = step.midway() == StorageStep.Midway.SOURCE_FAILS
                 ? new ListedRows(replacement, midway)
                 : new ListedRows(

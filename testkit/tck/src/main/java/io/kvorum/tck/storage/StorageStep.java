@@ -128,9 +128,13 @@ sealed interface StorageStep extends Step<StorageStep> {
             }
             Sizes.smaller(rows).forEach(n -> simpler.add(new Load(n, valueBytes, keyspace, midway, seed)));
             Sizes.smaller(valueBytes).forEach(n -> simpler.add(new Load(rows, n, keyspace, midway, seed)));
+            simpler.add(new ApplyRows(this));
             return simpler;
         }
     }
+
+    /** Applies the rows of a load as one batch. The load may only have filled the storage to a size that {@link Apply} misses. */
+    record ApplyRows(Load of) implements StorageStep {}
 
     record Install() implements StorageStep {
         @Override

@@ -91,6 +91,7 @@ public final class KilledProcess {
                 command.add(flag);
             }
         }
+        command.add(InheritedProperties.flag());
         command.addAll(flags);
         command.addAll(List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
         command.addAll(List.of("-cp", System.getProperty("java.class.path"), program.getName()));
@@ -104,6 +105,7 @@ public final class KilledProcess {
      */
     public static <T> T contract(Class<T> type, String className) throws ReflectiveOperationException {
         System.setOut(System.err);
+        InheritedProperties.load();
         Constructor<?> constructor = Class.forName(className).getDeclaredConstructor();
         constructor.setAccessible(true);
         return type.cast(constructor.newInstance());

@@ -89,7 +89,7 @@ public final class ConcurrentReads {
         readers.forEach(Await::result);
         Throwable failure = firstFailure.get();
         if (failure != null) {
-            throw new AssertionError("on a concurrent reader: " + failure, failure);
+            throw new AssertionError("on a concurrent reader: " + Finding.describe(failure), failure);
         }
     }
 }

@@ -9,8 +9,12 @@ record Finding(String rule, String message, String stackTrace, boolean hung) imp
     static Finding of(String rule, Throwable failure, boolean hung) {
         StringWriter trace = new StringWriter();
         failure.printStackTrace(new PrintWriter(trace));
-        String message = failure instanceof AssertionError ? String.valueOf(failure.getMessage()) : failure.toString();
-        return new Finding(rule, message, trace.toString(), hung);
+        return new Finding(rule, describe(failure), trace.toString(), hung);
+    }
+
+    /** Names the class only of an exception that is not a failed check. */
+    static String describe(Throwable failure) {
+        return failure instanceof AssertionError ? String.valueOf(failure.getMessage()) : failure.toString();
     }
 
     Finding withMessage(String newMessage) {

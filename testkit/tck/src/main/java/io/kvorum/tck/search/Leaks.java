@@ -104,7 +104,8 @@ public final class Leaks {
             try {
                 operation.run();
             } catch (RuntimeException | AssertionError failure) {
-                throw new AssertionError(name + " worked " + done + " times, and then failed: " + failure, failure);
+                throw new AssertionError(
+                        name + " worked " + done + " times, and then failed: " + Finding.describe(failure), failure);
             }
         }
     }

@@ -39,7 +39,8 @@ public final class Search implements BeforeEachCallback {
                 .finding();
         if (finding.isPresent() && finding.get().rule().equals(rule)) {
             AssertionError failure = new AssertionError(finding.get().message());
-            AssertionError origin = new AssertionError(finding.get().stackTrace());
+            AssertionError origin =
+                    new AssertionError(finding.get().stackTrace().replaceFirst("^java.lang.AssertionError: ", ""));
             origin.setStackTrace(new StackTraceElement[0]);
             failure.addSuppressed(origin);
             throw failure;
@@ -116,7 +117,8 @@ public final class Search implements BeforeEachCallback {
                 .collect(Collectors.joining());
         return new Finding(
                 shrinker.needsSlices() ? subject.sliceRule() : finding.rule(),
-                finding.message() + "\nThe steps, after shrinking:\n" + steps + "To repeat the search: " + options,
+                finding.message() + "\nThe steps, after shrinking:\n" + steps + "To repeat the search: " + options
+                        + "\nA seed does not repeat the timing of threads and kills, so a race may need several runs.",
                 finding.stackTrace(),
                 finding.hung());
     }

@@ -7,6 +7,7 @@ import io.kvorum.spi.storage.KeyRange;
 import io.kvorum.spi.storage.Keyspace;
 import io.kvorum.spi.storage.RowCursor;
 import io.kvorum.spi.storage.RowSource;
+import io.kvorum.spi.storage.StorageSnapshot;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.Iterator;
@@ -20,6 +21,7 @@ final class CheckedCursor implements AutoCloseable {
     private final KeyRange range;
     private final Comparator<Bytes> order;
     private final int limit;
+    private final String name;
     private final String description;
     private final Iterator<Bytes> expectedKeys;
     private final RowCursor cursor;
@@ -35,6 +37,7 @@ final class CheckedCursor implements AutoCloseable {
         this.range = range;
         this.limit = limit;
         order = descending ? Comparator.reverseOrder() : Comparator.naturalOrder();
+        name = source instanceof StorageSnapshot ? "a snapshot's cursor" : "a cursor";
         description = "the " + (descending ? "descending " : "") + "scan of [" + brief(range.from()) + ", "
                 + (range.to() == null ? "" : brief(range.to())) + ") with limit " + limit;
         NavigableMap<Bytes, Bytes> rows = expected.rows(keyspace).tailMap(range.from(), true);
@@ -69,7 +72,7 @@ final class CheckedCursor implements AutoCloseable {
     }
 
     private void check(Bytes key, Bytes value) {
-        expected.keep("a cursor", key, value);
+        expected.keep(name, key, value);
         if (++count > limit || !range.contains(key)) {
             throw new AssertionError(description + " returned key " + brief(key) + " as row " + count);
         }

@@ -9,6 +9,7 @@ import io.kvorum.spi.storage.RowSource;
 import io.kvorum.spi.storage.StorageBackend;
 import io.kvorum.spi.storage.StorageCorruptionException;
 import io.kvorum.spi.storage.StorageException;
+import io.kvorum.spi.storage.StorageSnapshot;
 import io.kvorum.spi.storage.WriteBatch;
 import io.kvorum.tck.search.Sizes;
 import java.util.ArrayList;
@@ -114,11 +115,12 @@ final class ExpectedRows {
     }
 
     void checkLookup(RowSource source, Keyspace keyspace, Bytes key) {
+        String read = source instanceof StorageSnapshot ? "a snapshot's get()" : "get()";
         Bytes value = source.get(keyspace, key);
         if (value != null) {
-            kept.add("get()", value);
+            kept.add(read, value);
         }
-        require("get()", keyspace, key, value);
+        require(read, keyspace, key, value);
     }
 
     /** Asks for a run of consecutive keys with gaps, and for other keys, some of which are absent. */

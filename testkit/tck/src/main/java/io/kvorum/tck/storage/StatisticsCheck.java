@@ -59,10 +59,11 @@ final class StatisticsCheck {
             requireFull("after a restart");
         }
         session.backend().replaceAll(new ListedRows(List.of()));
+        requireEmpty("after an install without rows");
         for (StorageRow row : rows) {
             session.put(StorageSession.SMALL, Bytes.utf8("overwritten"), row.value());
         }
-        requireEmpty("after an install without rows, and many writes to one key");
+        requireEmpty("after many writes to one key");
         if (!limits.equals(session.backend().limits())) {
             throw new AssertionError("limits() changed from " + limits + " to "
                     + session.backend().limits());

@@ -12,6 +12,7 @@ import io.kvorum.spi.storage.WriteBatch;
 import io.kvorum.tck.Await;
 import io.kvorum.tck.search.Leaks;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** Every operation that may acquire something, ended in every possible way (STO-15). */
 final class StorageLeaks {
@@ -74,12 +75,14 @@ final class StorageLeaks {
     }
 
     private void reads(RowSource source, String where) {
-        leaks.repeat("get()" + where, READS, () -> KEYS.forEach(key -> source.get(BULK, key)));
+        leaks.repeat(
+                "get() of " + KEYS.size() + " keys" + where, READS, () -> KEYS.forEach(key -> source.get(BULK, key)));
         for (Scan scan : SCANS) {
-            leaks.repeat("a cursor" + where + " that is " + scan.ending(), READS / 2, () -> {
-                scan.run(source, false);
-                scan.run(source, true);
-            });
+            AtomicInteger cursors = new AtomicInteger();
+            leaks.repeat(
+                    "a cursor" + where + " that is " + scan.ending(),
+                    READS,
+                    () -> scan.run(source, cursors.getAndIncrement() % 2 == 1));
         }
     }
 

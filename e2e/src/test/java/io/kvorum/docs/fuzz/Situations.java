@@ -50,7 +50,8 @@ final class Situations {
 
     /**
      * @param kit makes the result independent of the schedule: the first call of each method lasts until the kit's reader threads have
-     *     made all of theirs, and a flush or defragmentation lasts until the kit looks at its stage
+     *     made all of theirs, and a flush or defragmentation lasts until the kit looks at its stage. An overlap that
+     *     only chance has brought about does not count, so a gap in the search fails every run
      */
     Situations(boolean kit) {
         this.kit = kit;
@@ -98,6 +99,7 @@ final class Situations {
     private static final class Activity {
         final String name;
         final Thread thread = Thread.currentThread();
+        volatile boolean prolonged;
 
         Activity(String name) {
             this.name = name;
@@ -112,6 +114,7 @@ final class Situations {
         private final Set<String> prolonged = ConcurrentHashMap.newKeySet();
         private final AtomicLong rounds = new AtomicLong();
         private @Nullable Thread writer;
+        private volatile boolean closing;
 
         <T> T proxy(Class<T> type, String name, Object target) {
             return proxy(type, new Handle(new Activity(name), target));
@@ -139,6 +142,7 @@ final class Situations {
                 seen.add(call.name + " on another thread than the one that opened it");
             }
             writer = WRITES.contains(method) ? call.thread : writer;
+            closing |= method.equals("close") && List.of("storage", "log").contains(handle.name);
             seen.add(call.name);
             calls.add(call);
             observe();
@@ -152,12 +156,15 @@ final class Situations {
             for (Activity call : calls) {
                 for (Activity other : calls) {
                     if (other.thread != call.thread
+                            && (!kit || call.prolonged || other.prolonged)
                             && READS.contains(other.name.substring(other.name.indexOf('.') + 1))) {
                         seen.add(call.name + " during a read");
                     }
                 }
                 for (Activity other : open) {
-                    if (!call.name.startsWith(other.name)
+                    boolean byChance = kit && readers.contains(other.thread) && !call.prolonged;
+                    if (!byChance
+                            && !call.name.startsWith(other.name)
                             && (other.thread != call.thread || !other.name.equals("cursor"))) {
                         seen.add(call.name + " beside a " + other.name);
                     }
@@ -166,11 +173,12 @@ final class Situations {
         }
 
         /** Each round of a reader thread calls {@code limits} once, and each thread is in at most one round. */
-        private void prolong(String call, String method) {
+        private void prolong(Activity call, String method) {
             if (Thread.currentThread().getName().equals(READER_THREAD)) {
                 readers.add(Thread.currentThread());
                 rounds.addAndGet(method.equals("limits") ? 1 : 0);
-            } else if (kit && hasReaders() && prolonged.add(call)) {
+            } else if (kit && hasReaders() && prolonged.add(call.name)) {
+                call.prolonged = true;
                 long enough = rounds.get() + 2L * new HashSet<>(readers).size() + 2;
                 Await.until(() -> rounds.get() >= enough || !hasReaders(), 60, "the kit's reader threads");
             }
@@ -216,11 +224,12 @@ final class Situations {
                 Activity load = name.equals("load") ? open("load") : null;
                 Object result;
                 try {
-                    prolong(call.name, name);
+                    prolong(call, name);
                     result = method.invoke(target, given);
                 } catch (InvocationTargetException failed) {
-                    // A storage that is closed refuses the calls that come late.
-                    if (!(failed.getCause() instanceof StorageException)) {
+                    // A call that loses the race with close may fail in any way, and one that loses it with an install
+                    // may be refused.
+                    if (!closing && !(failed.getCause() instanceof StorageException)) {
                         seen.add(call.name + " that throws");
                     }
                     if (load != null) {

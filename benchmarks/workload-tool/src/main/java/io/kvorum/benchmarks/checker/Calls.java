@@ -79,11 +79,13 @@ record Calls(Context context) {
         String error = call.error();
         boolean dependsOnKeys =
                 Stream.of("key not found", "future revision", "election: ").anyMatch(error::contains);
-        if (oldest < context.start()) {
+        if (request instanceof CompactionRequest && context.target.hasEarlierHistory()) {
+            return "compactions, because the target has earlier history";
+        } else if (oldest < context.start()) {
             return "calls at revisions before the starting state";
         } else if (error.contains("compacted")
                 && oldest >= context.compacted + (request instanceof CompactionRequest ? 1 : 0)) {
-            return "calls that failed after a compaction that was not recorded";
+            return "calls that failed after a compaction that was not recorded or was left out";
         } else if (call.user.equals(Entry.ADMINISTRATOR) && isDenial(error)) {
             return "calls that were denied to an unknown user";
         } else if (!call.status.isOk() && (call.overlapsAdministration || (call.overlapsWrite && dependsOnKeys))) {

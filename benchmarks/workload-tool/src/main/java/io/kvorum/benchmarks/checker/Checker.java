@@ -50,39 +50,35 @@ final class Checker implements AutoCloseable {
      * @throws Difference the first one, or if the check keeps going, one that leaves the target with other data than the recording
      */
     boolean run(List<Step> steps) throws IOException, Difference {
+        Progress progress = new Progress("Checking", steps.size());
+        long loggedIn = System.nanoTime();
+        int done = 0;
         try {
-            return runAll(steps);
+            for (Step step : steps) {
+                if (step.kind().followsWrite() || step.revision() > context.revision()) {
+                    completeRevision();
+                }
+                if (step.revision() > context.revision() + (step.kind() == Step.Kind.CHANGE ? 1 : 0)) {
+                    break;
+                }
+                if (System.nanoTime() - loggedIn > LOGIN_NANOS) {
+                    loggedIn = System.nanoTime();
+                    context.target.forgetTokens();
+                }
+                if (step.revision() < context.revision()) {
+                    context.result.skip("responses from a member that was behind the starting state");
+                } else {
+                    run(step);
+                }
+                progress.update(++done);
+            }
+            completeRevision();
+            locks.finish();
+            finishAllEvents();
         } catch (StatusRuntimeException failure) {
             String status = Calls.describe(Calls.statusOf(failure));
             throw new Difference("a call that repeats the recorded changes", "status", "OK", status);
         }
-    }
-
-    private boolean runAll(List<Step> steps) throws IOException, Difference {
-        Progress progress = new Progress("Checking", steps.size());
-        long loggedIn = System.nanoTime();
-        int done = 0;
-        for (Step step : steps) {
-            if (step.kind().followsWrite() || step.revision() > context.revision()) {
-                completeRevision();
-            }
-            if (step.revision() > context.revision() + (step.kind() == Step.Kind.CHANGE ? 1 : 0)) {
-                break;
-            }
-            if (System.nanoTime() - loggedIn > LOGIN_NANOS) {
-                loggedIn = System.nanoTime();
-                context.target.forgetTokens();
-            }
-            if (step.revision() < context.revision()) {
-                context.result.skip("responses from a member that was behind the starting state");
-            } else {
-                run(step);
-            }
-            progress.update(++done);
-        }
-        completeRevision();
-        locks.finish();
-        finishAllEvents();
         return done == steps.size();
     }
 

@@ -4,12 +4,10 @@ import com.google.common.base.Preconditions;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import com.google.protobuf.MessageOrBuilder;
-import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientInterceptors;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-import io.grpc.stub.ClientCalls;
 import io.kvorum.api.etcdserverpb.AuthRoleListRequest;
 import io.kvorum.api.etcdserverpb.AuthRoleListResponse;
 import io.kvorum.api.etcdserverpb.AuthStatusRequest;
@@ -49,17 +47,20 @@ public final class Endpoint implements AutoCloseable {
     private static final long TIMEOUT_SECONDS = 60;
 
     private final LoadConnections connections;
+    private final List<String> urls;
     private final AuthenticateRequest administrator;
     private final Map<String, String> tokens = new ConcurrentHashMap<>();
     private volatile boolean ownAuthentication;
+    private volatile boolean earlierHistory;
 
-    /** For a server without authentication. Closes the connections when it is closed. */
+    /** For a server that this program has started, without authentication. Closes the connections when it is closed. */
     public Endpoint(LoadConnections connections) {
-        this(connections, Optional.empty());
+        this(connections, List.of(), Optional.empty());
     }
 
-    Endpoint(LoadConnections connections, Optional<AuthenticateRequest> login) {
+    Endpoint(LoadConnections connections, List<String> urls, Optional<AuthenticateRequest> login) {
         this.connections = connections;
+        this.urls = urls;
         administrator = login.orElseGet(() -> AuthenticateRequest.newBuilder()
                 .setName(ROOT)
                 .setPassword(UUID.randomUUID().toString())
@@ -98,8 +99,7 @@ public final class Endpoint implements AutoCloseable {
     public boolean isReachable(Duration timeout) {
         try {
             var check = Methods.raw("grpc.health.v1.Health/Check");
-            ClientCalls.blockingUnaryCall(
-                    connections.of(0), check, CallOptions.DEFAULT.withDeadlineAfter(timeout), new byte[0]);
+            new BlockingClient(connections.of(0), timeout.toSeconds()).call(check, new byte[0]);
             return true;
         } catch (StatusRuntimeException failure) {
             return !isUnreachable(failure);
@@ -197,7 +197,7 @@ public final class Endpoint implements AutoCloseable {
     public void requireEmpty() {
         try {
             for (int i = 0; i < connections.size(); i++) {
-                refuse(((RangeResponse) admin(i, allKeys().setCountOnly(true))).getCount(), "keys");
+                refuse(((RangeResponse) admin(i, allKeys().setCountOnly(true))).getCount(), "keys", i);
             }
         } catch (StatusRuntimeException failure) {
             if (String.valueOf(failure.getMessage()).contains("user name is empty")) {
@@ -208,15 +208,21 @@ public final class Endpoint implements AutoCloseable {
             }
             throw failure;
         }
-        refuse(leases().size(), "leases");
+        refuse(leases().size(), "leases", 0);
         ownAuthentication = authStatus().getEnabled();
         if (!ownAuthentication) {
-            refuse(users().size(), "users");
-            refuse(roles().size(), "roles");
+            refuse(users().size(), "users", 0);
+            refuse(roles().size(), "roles", 0);
         }
         if (connections.size() > 1) {
             requireOneCluster();
         }
+        earlierHistory = !urls.isEmpty() && revision() > 1;
+    }
+
+    /** Whether {@link #requireEmpty} found revisions on a server at {@code --endpoints}. A compaction would destroy them. */
+    public boolean hasEarlierHistory() {
+        return earlierHistory;
     }
 
     /** Clusters that were started with the same flags have the same ID, so only a write that all connections see is proof. */
@@ -235,10 +241,11 @@ public final class Endpoint implements AutoCloseable {
         }
     }
 
-    private static void refuse(long count, String kind) {
+    private void refuse(long count, String kind, int connection) {
         if (count > 0) {
-            throw new IllegalStateException("the target holds data (" + kind + ": " + count
-                    + "); start a server with an empty data directory, and pass its URL in --endpoints");
+            String place = urls.isEmpty() ? "" : " at " + urls.get(connection % urls.size());
+            throw new IllegalStateException("the target holds data (" + kind + ": " + count + ")" + place
+                    + "; start a server with an empty data directory, and pass its URL in --endpoints");
         }
     }
 

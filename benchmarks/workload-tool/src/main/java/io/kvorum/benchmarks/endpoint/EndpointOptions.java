@@ -85,7 +85,7 @@ public final class EndpointOptions {
     /** Makes at least one connection to each endpoint. */
     public Endpoint connect(int connections) {
         address(0);
-        return new Endpoint(open(Math.max(connections, urls.size())), login());
+        return new Endpoint(open(Math.max(connections, urls.size())), urls, login());
     }
 
     /** Opens connections that do not log in. */

@@ -69,6 +69,9 @@ public final class ReplayCommand implements Callable<Integer> {
                         Replayer replayer = new Replayer(recording, target, pace, List.of())) {
                     Tally tally = replayer.run();
                     out.print(tally.text());
+                    if (target.hasEarlierHistory()) {
+                        out.println("Left out: all compactions, because the target has earlier history");
+                    }
                     failed = tally.failed > 0;
                 }
             } else {

@@ -93,7 +93,8 @@ final class Replayer implements Closeable {
     private void advanceCall(Entry entry) {
         if (entry instanceof Entry.Open open) {
             ReplayedCall call = new ReplayedCall(open, tally);
-            if (call.kind == CallKind.UNSUPPORTED || recording.isSkipped(open.call())) {
+            boolean destructive = open.method().equals(Methods.COMPACT) && target.hasEarlierHistory();
+            if (destructive || call.kind == CallKind.UNSUPPORTED || recording.isSkipped(open.call())) {
                 tally.skipped += copies.size();
             } else {
                 calls.put(open.call(), call);

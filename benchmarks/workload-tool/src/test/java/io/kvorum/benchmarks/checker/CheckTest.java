@@ -429,6 +429,33 @@ final class CheckTest {
         }
     }
 
+    @Test
+    void historyThatTheTargetAlreadyHadIsNotCompacted() throws Exception {
+        Path file = ScriptedRecording.write(directory.resolve("compaction"), """
+                start
+                change header{revision:101} events{kv{key:'a' create_revision:101 mod_revision:101 version:1}}
+                1 Compact revision:101
+                1 < header{revision:101}
+                2 Range key:'b'
+                2 < header{revision:101}
+                """, Completeness.COMPLETE);
+        for (String command : List.of("check", "replay")) {
+            printed.getBuffer().setLength(0);
+            try (Kvorum member = member();
+                    Endpoint queue = Proxied.connect(member.clientEndpoint())) {
+                call(queue, Methods.PUT, "key: 'job'");
+                call(queue, "etcdserverpb.KV/DeleteRange", "key: 'job'");
+                assertThat(WorkloadCommand.commandLine()
+                                .setOut(new PrintWriter(printed))
+                                .execute(command, file.toString(), "--endpoints=" + member.clientEndpoint()))
+                        .isZero();
+                RangeResponse past = (RangeResponse) call(queue, Methods.RANGE, "key: 'job' revision: 2");
+                assertThat(past.getCount()).isOne();
+                assertThat(printed.toString()).contains("compactions, because the target has earlier history");
+            }
+        }
+    }
+
     /** Makes a correct server look like one with a bug, by changing the messages within its responses. */
     private record FaultyServer(UnaryOperator<Message> fault) implements ClientInterceptor {
         private Object inject(Object value) {

@@ -274,7 +274,7 @@ final class ReplayCommandTest {
             assertThat(status).isEqualTo(3);
 
             other.client().put("live", "data");
-            assertThat(replay(script, second)).contains("the target holds data (keys: 1)");
+            assertThat(replay(script, second)).contains("the target holds data (keys: 1) at " + other.clientEndpoint());
             assertThat(replay("start", second)).as("an unused endpoint").contains("the target holds data");
             assertThat(other.client().get("live")).isPresent();
         }

@@ -33,7 +33,7 @@ final class EntryQueue {
     private final ExecutorService thread = Executors.newSingleThreadExecutor();
     private final AtomicLong queuedBytes = new AtomicLong();
     private long partialBytes;
-    private boolean callsEnded;
+    private volatile boolean callsEnded;
     private boolean hasGaps;
     private volatile String cause = "";
     private volatile @Nullable Completeness outcome;
@@ -102,10 +102,6 @@ final class EntryQueue {
     /** Waits until the file is closed, after {@link #end}. */
     Completeness awaitFile() throws InterruptedException {
         thread.awaitTermination(Long.MAX_VALUE, TimeUnit.DAYS);
-        return outcome();
-    }
-
-    private Completeness outcome() {
         return Objects.requireNonNull(outcome);
     }
 
@@ -139,7 +135,7 @@ final class EntryQueue {
                 if (outcome == Completeness.OVERLOADED) {
                     writer.append(note(cause));
                 }
-                writer.finish(outcome());
+                writer.finish(Objects.requireNonNull(outcome));
             } catch (IOException failure) {
                 fail(Completeness.WRITE_FAILED, String.valueOf(failure.getMessage()));
                 writer.finish(Completeness.WRITE_FAILED);
@@ -150,8 +146,8 @@ final class EntryQueue {
         }
         if (outcome != Completeness.COMPLETE) {
             warnings.accept("The recording has ended and is incomplete: "
-                    + outcome().problem() + (cause.isEmpty() ? "" : " (" + cause + ")")
-                    + ". The proxy keeps forwarding until it is stopped.");
+                    + Objects.requireNonNull(outcome).problem() + (cause.isEmpty() ? "" : " (" + cause + ")")
+                    + (callsEnded ? "." : ". The proxy keeps forwarding until it is stopped."));
         }
     }
 }

@@ -92,9 +92,8 @@ public final class RecordCommand implements Callable<Integer> {
                             + HostAndPort.fromParts(host.getHost(), recorder.port())
                             + ", and back before you press Ctrl-C.\nThe file holds all keys and values: keep it as secret as a backup.");
             TimeUnit.SECONDS.sleep(seconds);
-            if (recorder.finish() == Completeness.COMPLETE) {
-                System.out.println("The recording is complete. The proxy keeps forwarding until it is stopped.");
-            }
+            String outcome = recorder.finish() == Completeness.COMPLETE ? "complete" : "incomplete";
+            System.out.println("The recording is " + outcome + ". The proxy keeps forwarding until it is stopped.");
             Thread.sleep(Long.MAX_VALUE);
             return 0;
         }

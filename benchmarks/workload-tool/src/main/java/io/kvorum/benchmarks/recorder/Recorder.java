@@ -48,14 +48,10 @@ public final class Recorder implements AutoCloseable {
         state = new StateReader(source);
         state.copy(revision, writer);
         entries = new EntryQueue(writer, heapBytes, warnings);
-        changes = new ChangeWatcher(source, revision, entries, memberTimeout);
         calls = new CallRecorder(entries, route.userWithoutToken());
-        try {
-            proxy = new Proxy(route, calls);
-        } catch (IOException unusable) {
-            entries.end(Completeness.COMPLETE, "");
-            throw unusable;
-        }
+        proxy = new Proxy(route, calls);
+        // Last, so that no thread uses the file if the proxy cannot listen.
+        changes = new ChangeWatcher(source, revision, entries, memberTimeout);
     }
 
     public int port() {

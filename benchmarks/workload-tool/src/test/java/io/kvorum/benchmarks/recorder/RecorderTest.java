@@ -24,13 +24,16 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -113,6 +116,35 @@ final class RecorderTest {
             }
         } finally {
             first.close();
+        }
+    }
+
+    @Test
+    void aBusyPortIsTheOnlyError() throws Exception {
+        try (Kvorum member = member().port(0).start();
+                Endpoint source = Proxied.connect(member.clientEndpoint());
+                VolumeFile file = RecordingWriter.createFile(directory.resolve("busy"))) {
+            var busy = new InetSocketAddress(
+                    "127.0.0.1", URI.create(member.clientEndpoint()).getPort());
+            var address = CommandLine.populateCommand(new EndpointOptions(), "--endpoints=" + member.clientEndpoint())
+                    .address(0);
+            var route = new Recorder.Route(busy, null, address, Entry.ANONYMOUS);
+            List<String> warnings = new CopyOnWriteArrayList<>();
+            assertThatThrownBy(() -> new Recorder(source, route, file, 1 << 20, Duration.ofMinutes(1), warnings::add))
+                    .hasMessageContaining("--listen");
+            assertThat(warnings).isEmpty();
+        }
+        // The caller deletes the file, so no thread may write to it any more.
+        read(directory.resolve("busy"), Completeness.UNFINISHED);
+    }
+
+    @Test
+    void aRecorderThatIsStoppedDoesNotPromiseToKeepForwarding() throws Exception {
+        try (Kvorum member = member().port(0).start();
+                Proxied proxied = new Proxied(member.clientEndpoint(), directory.resolve("stopped"))) {
+            call(proxied.direct, Methods.AUTH + "RoleAdd", "name: 'unseen'");
+            assertThat(proxied.recorder.finish()).isEqualTo(Completeness.CHANGES_LOST);
+            assertThat(proxied.warnings.toString()).contains("is incomplete").doesNotContain("forwarding");
         }
     }
 

@@ -231,7 +231,7 @@ final class Compare implements Callable<Integer> {
     private Path plots;
 
     @Option(names = "--directory", description = "Where the servers keep their data (default: ${DEFAULT-VALUE}).")
-    private Path directory = Path.of(System.getProperty("java.io.tmpdir"), "kvorum-compare");
+    private Path directory = Path.of(System.getProperty("java.io.tmpdir"));
 
     /** What {@code --workloads} takes. */
     private static final class WorkloadNames implements Iterable<String> {

@@ -87,7 +87,7 @@ public final class MeasureReplicas {
                 "", "workload", "replicas", "operations/s", "failed", "CPU µs/op", "statements/s", "database CPU ms/s");
         for (int replicas = REPLICAS; replicas > 0; replicas /= 2) {
             for (int i = replicas; i < REPLICAS; i++) {
-                server.members().get(i).stop();
+                server.members().get(i).stop(false);
             }
             List<Long> pids = server.pids();
             List<ClientAddress> addresses = server.addresses().subList(0, replicas);

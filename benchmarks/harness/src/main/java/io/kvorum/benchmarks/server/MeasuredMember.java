@@ -60,7 +60,9 @@ public final class MeasuredMember {
             builder.environment().putAll(environment);
             process = builder.start();
         } catch (IOException failure) {
-            throw new UncheckedIOException("cannot start " + name, failure);
+            throw new UncheckedIOException(
+                    "cannot start " + name + ": " + failure.getMessage() + "; check that it exists and is executable",
+                    failure);
         }
     }
 
@@ -156,24 +158,14 @@ public final class MeasuredMember {
         process.waitFor();
     }
 
-    /** Asks the process to end, and ends it if it has not done so after 10 seconds. */
-    public void stop() throws InterruptedException {
-        if (process == null) {
-            return;
-        }
-        process.destroy();
-        if (!process.waitFor(10, TimeUnit.SECONDS)) {
-            process.destroyForcibly().waitFor();
-        }
-    }
-
-    /** Kills or stops the process, and waits for it to exit. */
+    /** Kills the process, at once or if it has not exited 10 seconds after SIGTERM, and waits for it to exit. */
     public void stop(boolean kill) throws InterruptedException {
-        if (kill) {
-            kill();
-            awaitEnd();
-        } else {
-            stop();
+        if (process != null && !kill) {
+            process.destroy();
+            process.waitFor(10, TimeUnit.SECONDS);
+        }
+        if (process != null) {
+            process.destroyForcibly().waitFor();
         }
     }
 
@@ -181,7 +173,7 @@ public final class MeasuredMember {
     public String exitReason() {
         List<String> lines = log().lines().toList();
         String message = lines.stream()
-                .filter(line -> line.matches("kvorum: .*|Exception in thread .*|.*ERROR.*|# [CVvJj] .*"))
+                .filter(line -> line.matches("(kvorum:|flag provided|Exception in thread) .*|.*ERROR.*|# [CVvJj] .*"))
                 .reduce((earlier, later) -> later)
                 .orElse(lines.isEmpty() ? "it printed nothing" : lines.get(lines.size() - 1));
         return name + " exited with status " + process.exitValue() + ": " + message;

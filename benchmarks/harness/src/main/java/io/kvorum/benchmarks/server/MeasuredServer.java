@@ -235,7 +235,7 @@ public final class MeasuredServer implements Named, Closeable {
     public void close() {
         try {
             for (MeasuredMember member : members) {
-                member.stop();
+                member.stop(false);
             }
             synchronized (this) {
                 if (Files.exists(directory)) {

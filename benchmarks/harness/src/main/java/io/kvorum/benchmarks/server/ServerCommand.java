@@ -127,7 +127,8 @@ public record ServerCommand(String name, int members, List<String> words, Map<St
     /** Gives the members ports and empty directories, and starts nothing yet. */
     public MeasuredServer create() {
         try {
-            Path directory = Files.createTempDirectory(Files.createDirectories(root), name.replace(' ', '-') + "-");
+            Path parent = Files.isDirectory(root) ? root : Files.createDirectories(root);
+            Path directory = Files.createTempDirectory(parent, name.replace(' ', '-') + "-");
             List<Integer> ports =
                     Stream.generate(ServerCommand::freePort).limit(3L * members).toList();
             String peerScheme =
@@ -159,7 +160,9 @@ public record ServerCommand(String name, int members, List<String> words, Map<St
             }
             return new MeasuredServer(name, created, directory);
         } catch (IOException failure) {
-            throw new UncheckedIOException("cannot make room for " + name, failure);
+            throw new UncheckedIOException(
+                    "cannot create a directory in " + root + " (" + failure + "); choose another with --directory",
+                    failure);
         }
     }
 

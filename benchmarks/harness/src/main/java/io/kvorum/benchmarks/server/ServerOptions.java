@@ -35,7 +35,7 @@ public final class ServerOptions {
     private Map<String, String> others = new LinkedHashMap<>();
 
     @Option(names = "--directory", description = "Where the servers keep their data (default: ${DEFAULT-VALUE}).")
-    private Path directory = Path.of(System.getProperty("java.io.tmpdir"), "kvorum-compare");
+    private Path directory = Path.of(System.getProperty("java.io.tmpdir"));
 
     /**
      * Takes Kvorum from the PATH if no server is named, or if it is to be compared with etcd.

@@ -45,7 +45,7 @@ public final class RecordingReader implements Closeable {
     /** Opens a file. Throws {@link RecordingException} if it is not a recording, too new, cut off or damaged. */
     public static RecordingReader open(Path path) throws IOException {
         if (!isRecording(path)) {
-            throw new RecordingException(path + " is not a recording; create one with 'workload record'");
+            throw new RecordingException(path + " is not a recording; create one with 'kvorum-workload record'");
         }
         FileChannel file = FileChannel.open(path);
         try {

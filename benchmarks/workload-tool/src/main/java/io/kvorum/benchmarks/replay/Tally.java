@@ -117,7 +117,7 @@ final class Tally {
                 + (different == 0 && events >= recordedEvents
                         ? ""
                         : format("Reads and events from before the starting state cannot match;"
-                                + " 'workload check' tells them from real differences%n"))
+                                + " 'kvorum-workload check' tells them from real differences%n"))
                 + (failed == 0 ? "" : format("First failed call: %s%n", firstFailure));
     }
 

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -17,6 +18,10 @@ import picocli.CommandLine.Parameters;
 
 /** The command-line arguments of check and replay: a workload, and the servers to send it to. */
 public final class WorkloadOptions {
+    /** A flag that could name a live member's files or peers, unless its value is one of the tool's placeholders. */
+    private static final Pattern RESERVED_FLAG = Pattern.compile("(?<!\\S)--?(name|(data|wal)-dir|initial-cluster"
+            + "|(listen|(initial-)?advertise)-(client|peer)-urls)(?![\\w-]|=\\{dir}|=https?://127.0.0.1:\\{)");
+
     @Parameters(
             index = "0",
             paramLabel = "WORKLOAD",
@@ -37,14 +42,20 @@ public final class WorkloadOptions {
 
     /** Returns the servers to start; none with {@code --endpoints}. */
     public List<ServerCommand> servers(int members, boolean withEtcd) {
-        if (running.urls().isEmpty()) {
-            servers.searchPath(withEtcd);
+        if (!running.urls().isEmpty()) {
+            Preconditions.checkArgument(
+                    configurations.isEmpty()
+                            && servers.commands(Map.of(), members).isEmpty(),
+                    "give either --endpoints or servers to start (NAME=SETTINGS, --kvorum, --etcd, --server), not both");
+            return List.of();
         }
-        List<ServerCommand> commands = servers.commands(configurations, members);
-        Preconditions.checkArgument(
-                commands.isEmpty() || running.urls().isEmpty(),
-                "give either --endpoints or servers to start, not both");
-        return commands;
+        var reserved = RESERVED_FLAG.matcher(String.join(" ", configurations.values()));
+        if (reserved.find()) {
+            throw new IllegalArgumentException("remove " + reserved.group() + " from the settings: this tool chooses"
+                    + " a started server's name, addresses and directories; to choose the disk, use --directory");
+        }
+        servers.searchPath(withEtcd);
+        return servers.commands(configurations, members);
     }
 
     public RecordingReader open() throws IOException {

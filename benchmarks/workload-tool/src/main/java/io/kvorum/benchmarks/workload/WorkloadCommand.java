@@ -12,9 +12,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
 
-/** The main class of {@code benchmarks/workload}. */
+/** The main class of {@code kvorum-workload} and {@code benchmarks/workload}. */
 @Command(
-        name = "workload",
+        name = "kvorum-workload",
         description =
                 "Records the traffic of an etcd or Kvorum, checks another server against it, and replays it as load.",
         subcommands = {RecordCommand.class, CheckCommand.class, ReplayCommand.class},
@@ -40,14 +40,14 @@ public final class WorkloadCommand {
         try {
             status = commandLine().execute(arguments);
         } catch (OutOfMemoryError full) {
-            System.err.println("workload: out of memory; set a larger heap, for example with JDK_JAVA_OPTIONS=-Xmx8g");
+            System.err.println("kvorum-workload: out of memory; set a larger heap, as with JDK_JAVA_OPTIONS=-Xmx8g");
         }
         System.exit(status);
     }
 
     public static CommandLine commandLine() {
         return new CommandLine(new WorkloadCommand()).setExecutionExceptionHandler((failure, command, parsed) -> {
-            command.getErr().println("workload: " + describe(failure));
+            command.getErr().println("kvorum-workload: " + describe(failure));
             return FAILED;
         });
     }

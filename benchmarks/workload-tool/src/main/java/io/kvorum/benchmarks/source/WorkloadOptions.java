@@ -5,6 +5,7 @@ import io.kvorum.benchmarks.endpoint.EndpointOptions;
 import io.kvorum.benchmarks.recording.RecordingReader;
 import io.kvorum.benchmarks.server.ServerCommand;
 import io.kvorum.benchmarks.server.ServerOptions;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -20,7 +21,7 @@ import picocli.CommandLine.Parameters;
 public final class WorkloadOptions {
     /** A flag that could name a live member's files or peers, unless its value is one of the tool's placeholders. */
     private static final Pattern RESERVED_FLAG = Pattern.compile("(?<!\\S)--?(name|(data|wal)-dir|initial-cluster"
-            + "|(listen|(initial-)?advertise)-(client|peer)-urls)(?![\\w-]|=\\{dir}|=https?://127.0.0.1:\\{)");
+            + "|(listen|(initial-)?advertise)-(client|peer)-urls)(?![\\w-]|=\\{dir}|=https?://127.0.0.1:\\{)(?=.?(?<value>\\S*))");
 
     @Parameters(
             index = "0",
@@ -50,9 +51,12 @@ public final class WorkloadOptions {
             return List.of();
         }
         var reserved = RESERVED_FLAG.matcher(String.join(" ", configurations.values()));
-        if (reserved.find()) {
-            throw new IllegalArgumentException("remove " + reserved.group() + " from the settings: this tool chooses"
-                    + " a started server's name, addresses and directories; to choose the disk, use --directory");
+        while (reserved.find()) {
+            String[] files = new File(reserved.group("value")).list();
+            Preconditions.checkArgument(
+                    reserved.group().endsWith("-dir") && (files == null || files.length == 0),
+                    "remove %s from the settings: this tool chooses a started server's name, addresses and directories; to choose the disk, use --directory",
+                    reserved.group());
         }
         servers.searchPath(withEtcd);
         return servers.commands(configurations, members);

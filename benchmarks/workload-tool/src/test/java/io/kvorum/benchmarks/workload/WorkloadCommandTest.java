@@ -47,7 +47,8 @@ final class WorkloadCommandTest {
     }
 
     @Test
-    void settingsThatPlaceTheServerAreRefused() {
+    void settingsThatPlaceTheServerAreRefused() throws IOException {
+        Files.createDirectory(directory.resolve("member"));
         for (String command : List.of("check", "replay")) {
             assertThat(errorWith(command, "--data-dir=" + directory)).contains("remove --data-dir from", "--directory");
             assertThat(errorWith(command, "--storage=rocksdb -wal-dir " + directory))
@@ -62,6 +63,7 @@ final class WorkloadCommandTest {
         String settings = "--quota-backend-bytes=1000000 --initial-cluster-token=t --wal-dir={dir}-wal"
                 + " --listen-client-urls=https://127.0.0.1:{port}";
         assertThat(errorWith("replay", settings)).contains("cannot start");
+        assertThat(errorWith("replay", "--wal-dir=" + directory.resolve("new"))).contains("cannot start");
     }
 
     @Test

@@ -146,7 +146,8 @@ final class ImageIT {
         command.variables("ETCD_CONFIG_FILE=" + etcd + "/etcd.yml", "ETCD_DATA_DIR=/etcd-data");
         assertThat(command.run().output()).isEqualTo("/var/lib/kvorum\n");
 
-        Files.writeString(command.host(etcd).resolve("etcd.yml"), "{\"name\":\"a\",\"listen-client-urls\":\"http://[::1]:1\"}");
+        Files.writeString(
+                command.host(etcd).resolve("etcd.yml"), "{\"name\":\"a\",\"listen-client-urls\":\"http://[::1]:1\"}");
         assertThat(command.run().output()).isEqualTo("/var/lib/kvorum\n");
 
         Files.createDirectories(command.host("/var/lib/kvorum").resolve("data/member"));

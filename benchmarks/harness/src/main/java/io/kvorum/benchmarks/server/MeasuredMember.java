@@ -1,5 +1,6 @@
 package io.kvorum.benchmarks.server;
 
+import com.google.common.base.Preconditions;
 import io.grpc.StatusRuntimeException;
 import io.kvorum.api.etcdserverpb.StatusResponse;
 import io.kvorum.benchmarks.load.BlockingClient;
@@ -49,9 +50,7 @@ public final class MeasuredMember {
     }
 
     public synchronized void start() {
-        if (retired) {
-            throw new IllegalStateException("not starting " + name + ", because this program is exiting");
-        }
+        Preconditions.checkState(!retired, "not starting %s, because this program is exiting", name);
         try {
             ProcessBuilder builder = new ProcessBuilder(command)
                     .redirectErrorStream(true)

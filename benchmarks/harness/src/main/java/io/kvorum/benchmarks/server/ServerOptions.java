@@ -1,5 +1,6 @@
 package io.kvorum.benchmarks.server;
 
+import com.google.common.base.Preconditions;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -48,10 +49,9 @@ public final class ServerOptions {
         if (noneNamed || (withEtcd && kvorum == null)) {
             kvorum = onPath("kvorum").orElse(null);
         }
-        if (noneNamed && kvorum == null) {
-            throw new IllegalArgumentException(
-                    "there is no kvorum on the PATH; name its launcher with --kvorum, or a running server with --endpoints");
-        }
+        Preconditions.checkArgument(
+                !noneNamed || kvorum != null,
+                "there is no kvorum on the PATH; name its launcher with --kvorum, or a running server with --endpoints");
         if (withEtcd && etcd == null) {
             etcd = Optional.ofNullable(System.getenv("ETCD"))
                     .or(() -> onPath(ETCD))
@@ -93,9 +93,8 @@ public final class ServerOptions {
             throw new IllegalArgumentException("NAME=SETTINGS needs --kvorum");
         }
         others.forEach((name, line) -> commands.add(command(name, members, words(line))));
-        if (commands.stream().map(ServerCommand::name).distinct().count() < commands.size()) {
-            throw new IllegalArgumentException("two servers have the same name");
-        }
+        long names = commands.stream().map(ServerCommand::name).distinct().count();
+        Preconditions.checkArgument(names == commands.size(), "two servers have the same name");
         return commands;
     }
 
@@ -105,10 +104,8 @@ public final class ServerOptions {
     }
 
     private ServerCommand command(String name, int members, List<String> words) {
-        if (!ServerCommand.isValidName(name)) {
-            throw new IllegalArgumentException(
-                    "the server name '" + name + "' must consist of letters, digits and _.-");
-        }
+        Preconditions.checkArgument(
+                ServerCommand.isValidName(name), "the server name '%s' must consist of letters, digits and _.-", name);
         return new ServerCommand(name, members, words, directory);
     }
 }

@@ -20,8 +20,8 @@ import picocli.CommandLine.Parameters;
 /** The command-line arguments of check and replay: a workload, and the servers to send it to. */
 public final class WorkloadOptions {
     /** A flag that could name a live member's files or peers, unless its value is one of the tool's placeholders. */
-    private static final Pattern RESERVED_FLAG = Pattern.compile("(?<!\\S)--?(name|(data|wal)-dir|initial-cluster"
-            + "|(listen|(initial-)?advertise)-(client|peer)-urls)(?![\\w-]|=\\{dir}|=https?://127.0.0.1:\\{)(?=.?(?<value>\\S*))");
+    private static final Pattern RESERVED_FLAG = Pattern.compile(
+            "(?<!\\S)--?(name|(data|wal)-dir|initial-cluster|(listen|(initial-)?advertise)-(client|peer)-urls)(?![\\w-]|=\\{dir}|=https?://127.0.0.1:\\{)(?=.?(?<value>\\S*))");
 
     @Parameters(
             index = "0",

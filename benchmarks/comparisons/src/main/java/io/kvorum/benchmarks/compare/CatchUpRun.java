@@ -1,6 +1,5 @@
 package io.kvorum.benchmarks.compare;
 
-
 import com.google.common.base.Preconditions;
 import io.kvorum.benchmarks.load.BlockingClient;
 import io.kvorum.benchmarks.load.Driver;

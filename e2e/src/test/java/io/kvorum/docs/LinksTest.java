@@ -79,8 +79,10 @@ final class LinksTest {
     /** What users see: the modules' code and scripts, and the rules for Prometheus. */
     private static List<Path> sources() throws IOException {
         List<Path> files = new ArrayList<>(List.of(Page.ROOT.resolve("docs/monitoring/alerts.yml")));
-        try (Stream<Path> modules = Stream.concat(Files.list(Page.ROOT), Files.list(Page.ROOT.resolve("benchmarks")))) {
-            for (Path main : modules.map(module -> module.resolve("src/main"))
+        try (Stream<Path> modules = Files.list(Page.ROOT);
+                Stream<Path> benchmarks = Files.list(Page.ROOT.resolve("benchmarks"))) {
+            for (Path main : Stream.concat(modules, benchmarks)
+                    .map(module -> module.resolve("src/main"))
                     .filter(Files::isDirectory)
                     .toList()) {
                 try (Stream<Path> found = Files.walk(main)) {

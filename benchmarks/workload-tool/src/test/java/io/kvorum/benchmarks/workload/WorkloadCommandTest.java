@@ -1,5 +1,6 @@
 package io.kvorum.benchmarks.workload;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kvorum.benchmarks.recording.Completeness;
@@ -77,7 +78,8 @@ final class WorkloadCommandTest {
 
     @Test
     void usersShareNoDirectoryByDefault() {
-        var check = WorkloadCommand.commandLine().getSubcommands().get("check").getCommandSpec();
+        var check = requireNonNull(WorkloadCommand.commandLine().getSubcommands().get("check"))
+                .getCommandSpec();
         assertThat(check.findOption("--directory").<Path>getValue())
                 .isEqualTo(Path.of(System.getProperty("java.io.tmpdir")));
     }

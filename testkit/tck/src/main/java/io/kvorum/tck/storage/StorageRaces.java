@@ -88,19 +88,18 @@ final class StorageRaces {
 
     /** One round of a race. Without threads, the writer reads in their place, so that a bug that needs no race is not blamed on one. */
     static List<StorageStep> round(Race race, int seed) {
-        List<StorageStep> steps = new ArrayList<>(writes(race, seed));
-        if (race.readers() == Readers.NONE) {
-            steps.addAll(
-                    0,
-                    List.of(
-                            new StorageStep.OpenCursor(seed),
-                            new StorageStep.OpenCursor(~seed),
-                            new StorageStep.OpenSnapshot()));
-            steps.addAll(List.of(
-                    new StorageStep.Read(seed),
-                    new StorageStep.FinishCursors(),
-                    new StorageStep.ReadSnapshot(true, seed)));
+        if (race.readers() != Readers.NONE) {
+            return writes(race, seed);
         }
+        // Cursors and a snapshot take turns, because a snapshot may hide a pooled reader that an open cursor still
+        // uses.
+        List<StorageStep> steps =
+                new ArrayList<>(List.of(new StorageStep.OpenCursor(seed), new StorageStep.OpenCursor(~seed)));
+        steps.addAll(writes(race, seed));
+        steps.addAll(
+                List.of(new StorageStep.Read(seed), new StorageStep.FinishCursors(), new StorageStep.OpenSnapshot()));
+        steps.addAll(writes(race, seed + 1));
+        steps.add(new StorageStep.ReadSnapshot(true, seed));
         return steps;
     }
 

@@ -1,8 +1,10 @@
 package io.kvorum.e2e;
 
 import io.kvorum.benchmarks.disk.ScratchDisk;
+import io.kvorum.benchmarks.server.ProgramRun;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Assumptions;
 
 /** A small file system for a test, which is skipped if the machine does not allow mounting one. */
@@ -23,5 +25,10 @@ public final class SmallDisk extends ScratchDisk {
         } catch (IOException refused) {
             return Assumptions.abort("may not mount a small file system here: " + refused.getMessage());
         }
+    }
+
+    /** Makes all writes hang, or lets them continue. Not for tmpfs. */
+    public void setFrozen(boolean frozen) throws IOException {
+        ProgramRun.outputOf(List.of("fsfreeze", frozen ? "--freeze" : "--unfreeze", root().toString()));
     }
 }

@@ -84,11 +84,6 @@ public class ScratchDisk implements AutoCloseable {
         }
     }
 
-    /** Makes all writes hang, or lets them continue. Not for tmpfs. */
-    public final void setFrozen(boolean frozen) throws IOException {
-        mounts.run("fsfreeze", frozen ? "--freeze" : "--unfreeze", root);
-    }
-
     /** Releases the occupied space. */
     public final void makeRoom() {
         try {

@@ -30,10 +30,8 @@ record ColdStart(String name, long keys, long firstPuts, long idleSeconds) imple
 
     @Override
     public List<Result> measure(ServerCommand command, PrintWriter progress) throws InterruptedException {
-        try (MeasuredServer server = command.create()) {
-            long begun = System.nanoTime();
-            server.launch();
-            server.awaitAnswer(server.members().get(0));
+        long begun = System.nanoTime();
+        try (MeasuredServer server = command.start()) {
             double answered = (System.nanoTime() - begun) / 1e9;
             double cpu = ProcessUsage.cpuSeconds(server.pids());
             TimeUnit.SECONDS.sleep(idleSeconds);

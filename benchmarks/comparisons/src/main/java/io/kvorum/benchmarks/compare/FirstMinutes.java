@@ -6,6 +6,7 @@ import io.kvorum.benchmarks.result.Trial;
 import io.kvorum.benchmarks.server.MeasuredMember;
 import io.kvorum.benchmarks.server.MeasuredServer;
 import io.kvorum.benchmarks.server.ServerCommand;
+import io.kvorum.benchmarks.usage.ProcessUsage;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.ArrayList;
@@ -26,6 +27,7 @@ record FirstMinutes(LoadGenerator generator, List<Scenario> scenarios) implement
     enum Scenario {
         FIRST_PUTS("first 60,000 puts", 1),
         SECOND_PUTS("second 200,000 puts", 1),
+        IDLE_MEMORY("200,000 puts, then 20 idle seconds", 1),
         ONE_CLIENT("one client", 1),
         KEEP_ALIVES("keep-alives", 1),
         WATCHES("1,000 watchers", 1),
@@ -56,6 +58,7 @@ record FirstMinutes(LoadGenerator generator, List<Scenario> scenarios) implement
         return switch (scenario) {
             case FIRST_PUTS -> List.of(generator.puts(60_000, 1000));
             case SECOND_PUTS -> List.of(manyPuts, manyPuts);
+            case IDLE_MEMORY -> List.of(manyPuts);
             case ONE_CLIENT -> List.of(generator.puts(20_000, 50), generator.puts(10_000, 1));
             case KEEP_ALIVES -> List.of(generator.keepAlives(30_000), generator.keepAlives(60_000));
             case WATCHES -> List.of(generator.puts(60_000, 1000), watches, watches);
@@ -88,12 +91,17 @@ record FirstMinutes(LoadGenerator generator, List<Scenario> scenarios) implement
         long launched = System.nanoTime();
         try (MeasuredServer server = command.withMembers(scenario.members).start()) {
             double startSeconds = (System.nanoTime() - launched) / 1e9;
+            double startCpuSeconds = ProcessUsage.cpuSeconds(server.pids());
             Map<Figure, Double> figures = Map.of();
             for (Load load : loads(scenario)) {
                 figures = load.on(server);
             }
             figures.keySet().retainAll(REPORTED);
-            figures.put(Figure.FIRST_PUT, startSeconds);
+            figures.putAll(Map.of(Figure.FIRST_PUT, startSeconds, Figure.FIRST_PUT_CPU, startCpuSeconds));
+            if (scenario == Scenario.IDLE_MEMORY) {
+                Thread.sleep(generator.scaled(20_000));
+                figures.put(Figure.IDLE, Figure.residentMebibytes(server.pids()));
+            }
             // The data is discarded, and the last members of a cluster take seconds to stop gracefully.
             server.members().forEach(MeasuredMember::kill);
             return new Result(scenario.title, figures);

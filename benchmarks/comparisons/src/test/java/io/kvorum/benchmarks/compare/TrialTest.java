@@ -122,6 +122,12 @@ final class TrialTest {
         List<Scenario> scenarios =
                 List.copyOf(EnumSet.complementOf(EnumSet.of(Scenario.WATCHES, Scenario.CLUSTER_TLS)));
         Comparison comparison = run(new FirstMinutes(new LoadGenerator.BuiltIn(100, 0.001), scenarios), 1);
+        for (Figure figure : List.of(Figure.FIRST_PUT_CPU, Figure.IDLE)) {
+            assertThat(comparison
+                            .figure(Scenario.IDLE_MEMORY.title, "fake", figure)
+                            .orElseThrow())
+                    .isPositive();
+        }
         assertThat(Goal.of(1, 25))
                 .filteredOn(goal -> comparison.workloads().contains(goal.workload()))
                 .hasSize(8)

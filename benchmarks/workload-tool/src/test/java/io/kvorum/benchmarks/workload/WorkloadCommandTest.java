@@ -78,7 +78,8 @@ final class WorkloadCommandTest {
 
     @Test
     void usersShareNoDirectoryByDefault() {
-        var check = requireNonNull(WorkloadCommand.commandLine().getSubcommands().get("check"))
+        var check = requireNonNull(
+                        WorkloadCommand.commandLine().getSubcommands().get("check"))
                 .getCommandSpec();
         assertThat(check.findOption("--directory").<Path>getValue())
                 .isEqualTo(Path.of(System.getProperty("java.io.tmpdir")));

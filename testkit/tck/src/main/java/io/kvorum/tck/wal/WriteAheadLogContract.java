@@ -13,7 +13,6 @@ import io.kvorum.spi.wal.SpaceState;
 import io.kvorum.spi.wal.WalCorruptionException;
 import io.kvorum.spi.wal.WalFactory;
 import io.kvorum.spi.wal.WalFailedException;
-import io.kvorum.spi.wal.WalFullException;
 import io.kvorum.spi.wal.WriteAheadLog;
 import io.kvorum.tck.Await;
 import io.kvorum.tck.BrokenRule;
@@ -26,7 +25,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -476,7 +474,7 @@ public abstract class WriteAheadLogContract extends WalSearchContract {
         log.onSpace(space);
         List<WalRecord> before = session.appendMany(20, 100);
         assumeTrue(exhaustSpace(), "the test class provides no way to exhaust disk space");
-        int taken = appendUntilFull(log, space);
+        int taken = space.appendUntilFull(log, WAIT_SECONDS);
         assertThat(taken)
                 .as("appends accepted between the low-space notification and a full log")
                 .isPositive();
@@ -488,30 +486,6 @@ public abstract class WriteAheadLogContract extends WalSearchContract {
         assertThat(log.append((byte) 1, Bytes.utf8("room again"))).isEqualTo(last + 1);
         log.sync();
         assertThat(session.reopen()).hasSize((int) last + 1);
-    }
-
-    /** Returns how many appends went well after the lack of space had been announced. */
-    private static int appendUntilFull(WriteAheadLog log, SpaceWatch space) throws Exception {
-        byte[] random = new byte[1024];
-        new SplittableRandom(1).nextBytes(random);
-        Bytes kilobyte = Bytes.wrap(random);
-        int afterAnnouncement = 0;
-        for (int i = 0; i < 10_000; i++) {
-            boolean announced = space.state() == SpaceState.LOW;
-            try {
-                log.append((byte) 1, kilobyte);
-                afterAnnouncement += announced ? 1 : 0;
-            } catch (WalFullException full) {
-                assertThat(space.state())
-                        .as("low space is reported before the log is full")
-                        .isEqualTo(SpaceState.LOW);
-                return afterAnnouncement;
-            }
-            if (i == 5_000) {
-                space.await(SpaceState.LOW, WAIT_SECONDS);
-            }
-        }
-        throw new AssertionError("still not full after 10,000 records of 1 KiB");
     }
 
     @Test

@@ -87,6 +87,15 @@ final class LauncherIT {
                 .contains("argument 2 is not valid UTF-8");
     }
 
+    @Test
+    void prepareWithHelpPrintsItsUsage() throws Exception {
+        for (String name : List.of("kvorum", "kvorumctl", "kvorumutl")) {
+            Result result = run(PROGRAM.resolveSibling(name).toString(), "prepare", "--help");
+            assertThat(result.output()).startsWith("Usage: " + name + " prepare");
+            assertThat(result.status()).isZero();
+        }
+    }
+
     /** No class of a server: a command must not wait for what it does not need. */
     @Test
     void noServerIsOnTheClassPath() throws Exception {

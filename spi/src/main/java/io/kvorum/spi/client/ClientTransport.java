@@ -13,6 +13,7 @@ import java.util.List;
 public interface ClientTransport extends AutoCloseable {
     /**
      * Runs two transports as one, for example one on UDP and one on TCP. Each step goes to {@code first}, and then to {@code second}.
+     * Unless both {@linkplain #countsCalls count their calls}, the server counts those of both, so both or neither should.
      *
      * @since 1.16
      */

@@ -5,7 +5,7 @@ import io.kvorum.spi.Experimental;
 /** How much work the search does. Fewer seeds than the default shorten its other phases too. */
 @Experimental
 public final class Effort {
-    /** Reaches each scale of {@link Sizes} with and without kills, and keeps the tests of a slow storage under two minutes. */
+    /** Reaches each scale of {@link Sizes} with and without kills. */
     private static final int DEFAULT_SEEDS = 28;
 
     final long firstSeed = Long.getLong("kvorum.search.seed", 1);

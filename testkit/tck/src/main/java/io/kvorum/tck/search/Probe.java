@@ -13,8 +13,9 @@ import java.util.function.Consumer;
 /** Tells the search what a running scenario is doing, so that an exception or a hang is blamed on the right rule. */
 @Experimental
 public class Probe {
+    static final String FIRST_START = "the first start";
+
     private static final int HANG_SECONDS = 60;
-    private static final String FIRST_START = "the first start";
 
     private volatile String rule = "";
     private volatile String step = FIRST_START;

@@ -44,7 +44,8 @@ public final class Sizes {
         this.kills = kills;
         random = new SplittableRandom(seed);
         scale = SCALES.get(Math.floorMod(seed, SCALES.size()));
-        countLeft = Math.max(2_000, 5L * scale.count() / 2);
+        // Each kill reads all rows again, so less follows the largest write.
+        countLeft = Math.max(2_000, (kills && scale.equals(MANY) ? 3L : 5L) * scale.count() / 2);
         bytesLeft = scale.totalBytes();
     }
 

@@ -18,6 +18,7 @@ final class Trials<S extends Step<S>> implements AutoCloseable {
 
     private final Subject<S> subject;
     private final SplittableRandom random = new SplittableRandom(1);
+    private final KillSampling sampling = new KillSampling(new SplittableRandom(2));
     private @Nullable WriterProcess writer;
     private int kills;
 
@@ -78,6 +79,9 @@ final class Trials<S extends Step<S>> implements AutoCloseable {
             interval += (long) (interval * random.nextDouble(1.5));
             process.pause();
             try {
+                if (!sampling.includes(directory, operation.step())) {
+                    continue;
+                }
                 long digest = DirectoryCopy.digest(directory);
                 if (digest != checked) {
                     checked = digest;

@@ -64,7 +64,8 @@ public final class BaselineReport {
             return "";
         }
         double factor = Math.max(ratio, 1 / ratio);
-        if (factor < RATIO_MIN) {
+        if (factor < RATIO_MIN
+                || comparison.shown(workload, other, figure).equals(comparison.shown(workload, baseline, figure))) {
             return "same";
         }
         if (distance(workload, other, figure) <= 1) {

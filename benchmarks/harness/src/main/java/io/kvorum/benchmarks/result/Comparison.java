@@ -182,7 +182,7 @@ public final class Comparison {
         return text.toString();
     }
 
-    private String shown(String workload, String server, Figure figure) {
+    String shown(String workload, String server, Figure figure) {
         OptionalDouble value = figure(workload, server, figure);
         return value.isEmpty() ? "" : figure.format(value.getAsDouble());
     }

@@ -38,6 +38,19 @@ final class BaselineReportTest {
         assertThat(label(900, 900)).isEqualTo("too few rounds");
     }
 
+    @Test
+    void figuresThatArePrintedAlikeAreTheSame() {
+        assertThat(tableOfReads(0.001, 0.004)).contains("| 0.00 | 0.00 | same |");
+        assertThat(tableOfReads(0.01, 0.04)).contains("| 0.01 | 0.04 | 4.0 × worse |");
+    }
+
+    private static String tableOfReads(double baseline, double candidate) {
+        Comparison comparison = new Comparison(List.of("default", "mine"));
+        comparison.add("compaction", "default", Map.of(Figure.STORAGE_READS, baseline));
+        comparison.add("compaction", "mine", Map.of(Figure.STORAGE_READS, candidate));
+        return new BaselineReport(comparison).table();
+    }
+
     private static String label(double... rates) {
         Comparison comparison = new Comparison(List.of("default", "mine"));
         DoubleStream.of(100, 110, 120, 130, 140, 150)

@@ -36,6 +36,7 @@ final class StorageRun implements AutoCloseable {
     private @Nullable PendingFlush flush;
     private @Nullable PendingLoad load;
     private @Nullable String operationRule;
+    private String lastRule = "";
     private boolean restarted;
     /** A storage may give up a defragmentation that overlaps a load, as long as it stays usable. */
     private boolean defragmentationMayFail;
@@ -97,7 +98,7 @@ final class StorageRun implements AutoCloseable {
         } else if (step instanceof StorageStep.OpenSnapshot) {
             readers.openSnapshot(backend());
         } else if (step instanceof StorageStep.ReadSnapshot read) {
-            readers.readSnapshot(read.close(), new SplittableRandom(read.seed()));
+            readSnapshot(read);
         } else if (step instanceof StorageStep.OpenCursor open) {
             readers.openCursor(backend(), new SplittableRandom(open.seed()));
         } else if (step instanceof StorageStep.FinishCursors) {
@@ -327,6 +328,18 @@ final class StorageRun implements AutoCloseable {
         });
     }
 
+    /** If the storage's own reads are wrong too, the snapshot is not at fault. Shrinking cannot show that within the rounds of a race. */
+    private void readSnapshot(StorageStep.ReadSnapshot step) {
+        try {
+            readers.readSnapshot(step.close(), new SplittableRandom(step.seed()));
+        } catch (AssertionError wrong) {
+            String blamed = lastRule;
+            checkEverything();
+            checking(blamed);
+            throw wrong;
+        }
+    }
+
     private void checkEverything() {
         kept.nextStep();
         SplittableRandom random = new SplittableRandom(0);
@@ -380,6 +393,7 @@ final class StorageRun implements AutoCloseable {
     }
 
     private void checking(String rule) {
+        lastRule = rule;
         boolean content = rule.equals("STO-3") || rule.equals("STO-4");
         String blamed = operationRule != null ? operationRule : readers.threadsRule();
         probe.checking(

@@ -167,11 +167,11 @@ public abstract class HostedServiceContract extends ServiceContract {
             try {
                 // The guest comes first, so that all results until then were obtained for it.
                 for (String user : List.of(MemberHost.GUEST, ALICE)) {
-                    assertThat(host.exercise(rpc, request, user).leaked())
+                    assertThat(host.exercise(rpc, request, user).leaked().size())
                             .as(
-                                    "the responses of %s to the user %s that follow an inner call with another context, such as ownContext()",
+                                    "the number of responses of %s to the user %s that follow an inner call with another context, such as ownContext()",
                                     rpc.fullName(), user)
-                            .isEmpty();
+                            .isZero();
                 }
             } finally {
                 // A repeated sample may break other rules.

@@ -25,6 +25,11 @@ record PlantedBug(String rule, int seed, Mutant mutant) {
             sqlite("STO-1", 3, "a batch commits every 1,000 rows").edit("RowTable", "change.executeUpdate();", """
                     change.executeUpdate();
                     if (i % 1_000 == 999) Database.execute(connection, "COMMIT; BEGIN IMMEDIATE");"""),
+            sqlite("STO-1", FULL, "a batch commits after the row that exceeds 8 MiB")
+                    .edit("RowTable", "for (int i = 0;", "for (int i = 0, bytes = 0;", "change.executeUpdate();", """
+                            change.executeUpdate();
+                            bytes += value == null ? 0 : value.length();
+                            if (bytes > 8 << 20) { bytes = 0; Database.execute(connection, "COMMIT; BEGIN IMMEDIATE"); }"""),
             LAZY_SNAPSHOT,
             sqlite("STO-3", 3, "JDBC batches run all deletions after all puts")
                     .edit(

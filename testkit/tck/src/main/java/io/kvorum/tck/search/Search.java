@@ -71,6 +71,9 @@ public final class Search implements BeforeEachCallback {
         if (canKill && !killed.isEmpty()) {
             fixed.add(new Scenario<>(killed, true, Mode.KILLED));
         }
+        if (canKill) {
+            subject.largeWrites(effort).forEach(steps -> fixed.add(new Scenario<>(steps, true, Mode.KILLED)));
+        }
         try (Trials<S> trials = new Trials<>(subject)) {
             Optional<Finding> finding = Optional.empty();
             for (int i = 0; i < fixed.size() && finding.isEmpty(); i++) {
@@ -118,7 +121,7 @@ public final class Search implements BeforeEachCallback {
         return new Finding(
                 shrinker.needsSlices() ? subject.sliceRule() : finding.rule(),
                 finding.message() + "\nThe steps, after shrinking:\n" + steps + "To repeat the search: " + options
-                        + "\nA seed does not repeat the timing of threads and kills, so a race may need several runs.",
+                        + "\nA seed does not repeat the timing of threads and kills, so one passing run does not prove a fix.",
                 finding.stackTrace(),
                 finding.hung());
     }

@@ -30,6 +30,11 @@ public interface Subject<S extends Step<S>> {
         return List.of();
     }
 
+    /** Scenarios of at most two steps, which make one large write durable. They run with kills, after {@link #killedSteps}. */
+    default List<List<S>> largeWrites(Effort effort) {
+        return List.of();
+    }
+
     /** Repeats each operation that may acquire something, on a new instance of the plug-in. */
     default void checkLeaks(Leaks leaks) {}
 

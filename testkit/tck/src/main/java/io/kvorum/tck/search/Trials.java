@@ -16,6 +16,9 @@ final class Trials<S extends Step<S>> implements AutoCloseable {
     /** Keeps the pauses of one operation well below the timeouts in the paused process. */
     private static final Duration KILLING_TIME_MAX = Duration.ofSeconds(10);
 
+    /** A scenario of one write and its flush is cheap enough without {@link KillSampling}. */
+    private static final int UNSAMPLED_STEPS_MAX = 2;
+
     private final Subject<S> subject;
     private final SplittableRandom random = new SplittableRandom(1);
     private final KillSampling sampling = new KillSampling(new SplittableRandom(2));
@@ -47,7 +50,7 @@ final class Trials<S extends Step<S>> implements AutoCloseable {
                 rule = operation.rule();
                 process.send(true);
                 if (finding.isEmpty()) {
-                    finding = killDuring(operation, process);
+                    finding = killDuring(operation, process, scenario.steps().size() > UNSAMPLED_STEPS_MAX);
                 }
             } else if (message instanceof Message.Checking checking) {
                 rule = checking.rule();
@@ -68,7 +71,7 @@ final class Trials<S extends Step<S>> implements AutoCloseable {
     }
 
     /** The intervals grow, so an operation of any length gets a few kills in each order of magnitude of its duration. */
-    private Optional<Finding> killDuring(Message.Ready operation, WriterProcess process) {
+    private Optional<Finding> killDuring(Message.Ready operation, WriterProcess process, boolean sampled) {
         Path directory = Path.of(operation.directory());
         long deadline = System.nanoTime() + KILLING_TIME_MAX.toNanos();
         long interval = random.nextLong(20_000, 300_000);
@@ -79,7 +82,7 @@ final class Trials<S extends Step<S>> implements AutoCloseable {
             interval += (long) (interval * random.nextDouble(1.5));
             process.pause();
             try {
-                if (!sampling.includes(directory, operation.step())) {
+                if (sampled && !sampling.includes(directory, operation.step())) {
                     continue;
                 }
                 long digest = DirectoryCopy.digest(directory);

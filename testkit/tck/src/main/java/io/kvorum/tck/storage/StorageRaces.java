@@ -79,6 +79,17 @@ final class StorageRaces {
                 .toList();
     }
 
+    /** An engine may split a batch at a size or a row count. These have about 20 MiB or 50,000 rows, and repeat because a kill may miss. */
+    static List<List<StorageStep>> largeBatches(Effort effort) {
+        return IntStream.range(0, effort.scale(2))
+                .boxed()
+                .flatMap(seed -> Stream.of(
+                        new Apply(1, 1_700, 16 << 10, 0, Target.BULK, seed),
+                        new Apply(1, 50_000, 8, 0, Target.BULK, seed)))
+                .map(apply -> List.<StorageStep>of(apply, new Flush(true)))
+                .toList();
+    }
+
     /** Many storages keep flushed and unflushed rows in different places, so readers need both. */
     private static List<StorageStep> afterWrites(StorageStep... steps) {
         Stream<StorageStep> writes =

@@ -56,6 +56,11 @@ final class StorageSubject implements Subject<StorageStep> {
     }
 
     @Override
+    public List<List<StorageStep>> largeWrites(Effort effort) {
+        return StorageRaces.largeBatches(effort);
+    }
+
+    @Override
     public void checkLeaks(Leaks leaks) {
         StorageLeaks.check(contract, leaks);
     }

@@ -19,7 +19,7 @@ final class KillSampling {
         this.random = random;
     }
 
-    /** What the first start allocates does not count, or a plug-in that preallocates its files would rarely be killed. */
+    /** Only growth since the first start counts. Otherwise a plug-in that preallocates its files would rarely be killed. */
     boolean includes(Path directory, String step) {
         long bytes = size(directory.toFile());
         if (step.equals(Probe.FIRST_START)) {

@@ -12,8 +12,8 @@ import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
- * Looks for leaks, runs the subject's fixed scenarios and a random one for each seed, and shrinks the first one that fails. The amount of
- * work does not depend on the machine. The search runs once for a test class. Each rule has a test that fails if the finding is blamed on
+ * Looks for leaks, runs the subject's fixed scenarios and a random one for each seed, and shrinks the first one that fails. The steps
+ * do not depend on the machine. The search runs once for a test class. Each rule has a test that fails if the finding is blamed on
  * that rule, so test reports name the right one.
  *
  * <p>The system property {@code kvorum.search.seed} sets the first seed, and {@code kvorum.search.seeds} their number.

@@ -25,6 +25,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The {@code .cmd} launchers of the installation that the property {@code kvorum.installation} names. */
@@ -33,7 +34,8 @@ final class LauncherScenarios {
     private static final Path BIN = Path.of(System.getProperty("kvorum.installation"), "bin");
     private static final String ENDPOINT = "http://127.0.0.1:" + System.getProperty("kvorum.client.port");
 
-    @TempDir
+    /** Under Wine, the files of a process can stay open briefly after its exit. {@link WindowsIT} deletes the whole prefix. */
+    @TempDir(cleanup = CleanupMode.NEVER)
     Path directory;
 
     @Test

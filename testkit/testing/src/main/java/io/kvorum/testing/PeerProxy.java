@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.net.Socket;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
@@ -77,7 +78,7 @@ public final class PeerProxy implements AutoCloseable {
     }
 
     private void serve(TcpProxy.Connection connection) throws IOException {
-        Owner owner = new Owner(connection.client().getPort());
+        Owner owner = new Owner(connection.client());
         TcpProxy.Pump pump = (from, to) -> forward(connection, owner, from, to);
         try (connection) {
             if (isCut(owner)) {
@@ -129,16 +130,16 @@ public final class PeerProxy implements AutoCloseable {
 
     /** The process that has connected. Finding it scans all open files of the machine, so that waits until a fault needs it. */
     private static final class Owner {
-        private final int port;
+        private final Socket accepted;
         private long pid;
 
-        Owner(int port) {
-            this.port = port;
+        Owner(Socket accepted) {
+            this.accepted = accepted;
         }
 
         synchronized long pid() {
             if (pid == 0) {
-                pid = SocketOwners.processOf(port);
+                pid = SocketOwners.processOf(accepted.getPort(), accepted.getLocalPort());
             }
             return pid;
         }

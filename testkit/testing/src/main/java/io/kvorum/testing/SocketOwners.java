@@ -16,7 +16,11 @@ import java.util.Set;
 final class SocketOwners {
     private static final int UNKNOWN_PROCESS = -1;
     private static final int LOCAL_ADDRESS = 1;
+    private static final int REMOTE_ADDRESS = 2;
     private static final int INODE = 9;
+
+    /** Reading a table is not atomic, and can miss a socket while others are closed. */
+    private static final int READS_MAX = 3;
 
     private SocketOwners() {}
 
@@ -25,12 +29,17 @@ final class SocketOwners {
         return Files.isReadable(Path.of("/proc/net/tcp"));
     }
 
-    /** The process that connects from a local port; -1 if it cannot be determined. */
-    static long processOf(int localPort) {
+    /**
+     * The process that connects from one port to another; -1 if it cannot be determined. The local port alone is ambiguous, because Linux
+     * reuses it for other destinations.
+     */
+    static long processOf(int localPort, int remotePort) {
         try {
             Set<String> links = new HashSet<>();
-            for (String table : List.of("/proc/net/tcp", "/proc/net/tcp6")) {
-                collect(Path.of(table), localPort, links);
+            for (int read = 0; read < READS_MAX && links.isEmpty(); read++) {
+                for (String table : List.of("/proc/net/tcp", "/proc/net/tcp6")) {
+                    collect(Path.of(table), localPort, remotePort, links);
+                }
             }
             return links.isEmpty() ? UNKNOWN_PROCESS : holderOf(links);
         } catch (IOException | DirectoryIteratorException unreadable) {
@@ -38,14 +47,18 @@ final class SocketOwners {
         }
     }
 
-    private static void collect(Path table, int localPort, Set<String> links) throws IOException {
+    private static void collect(Path table, int localPort, int remotePort, Set<String> links) throws IOException {
         if (!Files.exists(table)) {
             return;
         }
-        String ending = ":" + String.format("%04X", localPort);
+        String local = String.format(":%04X", localPort);
+        String remote = String.format(":%04X", remotePort);
         for (String line : Files.readAllLines(table)) {
             String[] fields = line.strip().split("\\s+");
-            if (fields.length > INODE && fields[LOCAL_ADDRESS].endsWith(ending) && !fields[INODE].equals("0")) {
+            if (fields.length > INODE
+                    && fields[LOCAL_ADDRESS].endsWith(local)
+                    && fields[REMOTE_ADDRESS].endsWith(remote)
+                    && !fields[INODE].equals("0")) {
                 links.add("socket:[" + fields[INODE] + "]");
             }
         }

@@ -80,7 +80,7 @@ final class WarmUpIT {
                 directory,
                 3,
                 "--snapshot-count=10",
-                "--snapshot-catchup-entries=1",
+                "--snapshot-catchup-entries=" + Clusters.FEW_ENTRIES,
                 "--peer-transport-grpc-snapshot-bytes-per-second=65536")) {
             TestMember returning = cluster.follower();
             TestMember leader = cluster.leader();

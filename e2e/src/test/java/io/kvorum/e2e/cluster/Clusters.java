@@ -23,6 +23,12 @@ public final class Clusters {
     /** The shipped election timeout, for tests that wait for many elections and tolerate additional ones. */
     public static final String FAST_ELECTIONS = "--election-timeout=1000";
 
+    /**
+     * The {@code --snapshot-catchup-entries} of a test that makes a follower need a snapshot. It exceeds the entries of a cluster's start.
+     * Otherwise a member that starts late gets a snapshot, after which the leader does not truncate its log for up to a minute.
+     */
+    public static final String FEW_ENTRIES = "30";
+
     private static final Map<TestMember, GrpcClient> CLIENTS = new ConcurrentHashMap<>();
 
     private Clusters() {}

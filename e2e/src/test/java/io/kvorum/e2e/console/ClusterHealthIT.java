@@ -28,7 +28,7 @@ final class ClusterHealthIT {
         try (TestCluster cluster = Clusters.of(3)
                 .processes()
                 .setting("snapshot-count", "10")
-                .setting("snapshot-catchup-entries", "1")
+                .setting("snapshot-catchup-entries", Clusters.FEW_ENTRIES)
                 .setting("peer-transport-grpc-snapshot-bytes-per-second", "65536")
                 .start()) {
             cluster.members().forEach(member -> await(member, "HEALTHY", "tolerates 1 failure"));

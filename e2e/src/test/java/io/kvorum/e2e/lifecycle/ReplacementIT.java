@@ -6,6 +6,7 @@ import io.kvorum.api.etcdserverpb.MemberRemoveRequest;
 import io.kvorum.api.etcdserverpb.MemberUpdateRequest;
 import io.kvorum.e2e.Http;
 import io.kvorum.e2e.SmallDisk;
+import io.kvorum.e2e.cluster.Clusters;
 import io.kvorum.server.process.ServerProcess;
 import io.kvorum.testing.Await;
 import java.io.IOException;
@@ -126,8 +127,10 @@ final class ReplacementIT {
     void aReplacementWithoutDiskSpaceSaysHowMuchItNeeds(@TempDir Path directory) throws IOException {
         try (Machines cluster = new Machines(directory, 3, "http")) {
             Machine machine = cluster.get(2);
-            List<String> flags =
-                    List.of(cluster.initialCluster(3), "--snapshot-count=10", "--snapshot-catchup-entries=1");
+            List<String> flags = List.of(
+                    cluster.initialCluster(3),
+                    "--snapshot-count=10",
+                    "--snapshot-catchup-entries=" + Clusters.FEW_ENTRIES);
             cluster.start(flags);
             machine.kill();
             String value = Base64.getEncoder().encodeToString(randomBytes(MEBIBYTE / 2));

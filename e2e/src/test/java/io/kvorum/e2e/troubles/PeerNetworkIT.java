@@ -16,8 +16,8 @@ import org.junit.jupiter.api.io.TempDir;
 final class PeerNetworkIT {
     @Test
     void aMemberThatTheOthersCannotConnectToCatchesUpAndCompletesAMajority(@TempDir Path directory) {
-        try (TestCluster cluster =
-                Clusters.start(directory, 3, "--snapshot-count=10", "--snapshot-catchup-entries=1")) {
+        try (TestCluster cluster = Clusters.start(
+                directory, 3, "--snapshot-count=10", "--snapshot-catchup-entries=" + Clusters.FEW_ENTRIES)) {
             TestMember leader = cluster.leader();
             TestMember moved = cluster.follower();
             moved.kill();

@@ -7,6 +7,7 @@ import io.kvorum.api.etcdserverpb.CompactionRequest;
 import io.kvorum.api.etcdserverpb.DefragmentRequest;
 import io.kvorum.api.etcdserverpb.StatusRequest;
 import io.kvorum.client.EtcdClient;
+import io.kvorum.e2e.cluster.Clusters;
 import io.kvorum.junit.KvorumCluster;
 import io.kvorum.junit.KvorumMember;
 import io.kvorum.junit.KvorumTest;
@@ -83,7 +84,8 @@ final class EmbeddedScenarios {
     @KvorumTest(
             members = 3,
             onDisk = true,
-            settings = {"snapshot-count=10", "snapshot-catchup-entries=5", "election-timeout=5000"})
+            settings = {"snapshot-count=10", "snapshot-catchup-entries=" + Clusters.FEW_ENTRIES, "election-timeout=5000"
+            })
     final class ClusterOnDisk {
         private final Logger snapshots = Logger.getLogger("io.kvorum.engine.snapshot.Snapshots");
 

@@ -90,7 +90,7 @@ final class CredentialsReader {
                             : files.key() + " does not match the certificate in " + files.certificate());
             return Optional.empty();
         }
-        warnOfDates(files.certificate(), first);
+        chain.get().forEach(certificate -> warnOfDates(files.certificate(), certificate));
         return Optional.of(new OneKeyManager(key.get(), chain.get()));
     }
 
@@ -106,7 +106,8 @@ final class CredentialsReader {
     private void warnOfDates(NamedFile file, X509Certificate certificate) {
         InvalidDates.of(certificate)
                 .ifPresent(dates -> warnings.add("the certificate in " + file + " " + dates.description()
-                        + ": clients and peers will reject it"));
+                        + ": clients and peers will reject it (subject \"" + certificate.getSubjectX500Principal()
+                        + "\")"));
     }
 
     /** The JDK does not check the dates of a trusted certificate, so only programs that do would reveal the problem. */

@@ -4,6 +4,7 @@ import io.kvorum.formats.log.LogFields;
 import io.kvorum.spi.ComponentException;
 import io.kvorum.spi.tls.TlsCredentials;
 import io.kvorum.spi.tls.TlsIdentity;
+import java.time.Instant;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -18,6 +19,7 @@ public final class FileIdentity implements TlsIdentity {
     private static final Logger LOG = LoggerFactory.getLogger(FileIdentity.class);
 
     private final TlsSettings settings;
+    private final CertificateRenewal renewal = new CertificateRenewal();
     private FileContents good;
     private TlsCredentials credentials;
 
@@ -61,7 +63,7 @@ public final class FileIdentity implements TlsIdentity {
         } else if (!now.equals(refused)) {
             replace(now);
         }
-        return credentials;
+        return renewal.choose(credentials, Instant.now());
     }
 
     private void begin(FileContents first) {

@@ -105,6 +105,20 @@ tests:
           - labels: ALERTS{alertname="KvorumStateMemoryNearlyFull", alertstate="firing", severity="warning", instance="ill"}
             value: 1
 
+  - name: certificates
+    interval: 1m
+    input_series:
+      - series: kvorum_tls_certificate_expiry_seconds{instance="ill"}
+        values: 1123200x20 # 13 days
+      - series: kvorum_tls_certificate_expiry_seconds{instance="well"}
+        values: 1296000x20 # 15 days
+    promql_expr_test:
+      - expr: ALERTS{alertstate="firing"}
+        eval_time: 20m
+        exp_samples:
+          - labels: ALERTS{alertname="KvorumCertificateExpiresSoon", alertstate="firing", severity="warning", instance="ill"}
+            value: 1
+
   - name: write-ahead log
     interval: 1m
     input_series:

@@ -81,6 +81,18 @@ groups:
             Writes are rejected at the limit (--state-memory-bytes). Compact the history, delete keys and compact again, or
             restart the members with a larger heap.
 
+      - alert: KvorumCertificateExpiresSoon
+        # Lower the 14 days if your certificates are renewed later than that.
+        expr: kvorum_tls_certificate_expiry_seconds - time() < 14 * 86400
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: The {{ $labels.side }} certificate of {{ $labels.instance }} has expired, or expires within 14 days.
+          description: >-
+            Renew the certificate, and check the intermediate certificates in its file. The member loads the new files
+            without a restart.
+
       - alert: KvorumLogStalls
         expr: kvorum_raft_log_stalled == 1
         for: 1m

@@ -4,6 +4,7 @@ import java.security.PublicKey;
 import java.security.cert.X509Certificate;
 import java.security.interfaces.ECPublicKey;
 import java.security.interfaces.EdECPublicKey;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import javax.net.ssl.X509KeyManager;
@@ -30,10 +31,16 @@ public final class UnusualCertificates {
 
     /** The certificate that a key manager presents to its peers. */
     public static Optional<X509Certificate> presentedBy(X509KeyManager keys) {
+        return chainOf(keys).stream().findFirst();
+    }
+
+    /** That certificate, followed by its intermediate certificates; empty if there is none. */
+    public static List<X509Certificate> chainOf(X509KeyManager keys) {
         return Stream.of("EC", "RSA", "EdDSA")
                 .map(kind -> keys.getServerAliases(kind, null))
                 .filter(aliases -> aliases != null && aliases.length > 0)
-                .map(aliases -> keys.getCertificateChain(aliases[0])[0])
-                .findFirst();
+                .map(aliases -> List.of(keys.getCertificateChain(aliases[0])))
+                .findFirst()
+                .orElse(List.of());
     }
 }

@@ -55,7 +55,7 @@ final class NativeLimits {
     }
 
     /** The certificate that is presented to the peer. */
-    static Optional<X509Certificate> own(TlsCredentials credentials) {
+    private static Optional<X509Certificate> own(TlsCredentials credentials) {
         return credentials.keyManager().flatMap(UnusualCertificates::presentedBy);
     }
 }

@@ -1,7 +1,6 @@
 package io.kvorum.transport.netty.tls;
 
 import io.kvorum.spi.ComponentException;
-import io.kvorum.spi.tls.HandshakeFailure;
 import io.kvorum.spi.tls.TlsCredentials;
 import io.kvorum.spi.tls.TlsIdentity;
 import io.netty.handler.codec.http2.Http2SecurityUtil;
@@ -17,7 +16,6 @@ import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
 import io.netty.handler.ssl.SupportedCipherSuiteFilter;
-import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -45,7 +43,7 @@ public final class TlsContexts {
     /** Made when it is needed. */
     private SslContext contextOfJava;
 
-    private volatile Optional<X509Certificate> shown = Optional.empty();
+    private volatile PresentedChain shown = PresentedChain.NONE;
 
     private TlsContexts(TlsIdentity identity, boolean server, List<String> applicationProtocols) {
         this.identity = identity;
@@ -79,7 +77,7 @@ public final class TlsContexts {
                 context = make(credentials, provider(credentials));
                 contextOfJava = null;
                 used = credentials;
-                shown = NativeLimits.own(credentials);
+                shown = PresentedChain.of(credentials);
             } catch (ComponentException unusable) {
                 if (context == null) {
                     throw unusable;
@@ -111,7 +109,7 @@ public final class TlsContexts {
 
     /** Why a connection that was made with one of these contexts failed; empty if TLS had no part in it. */
     public Optional<String> reason(Throwable failure) {
-        return HandshakeFailure.reason(failure, shown.stream().toArray(X509Certificate[]::new));
+        return shown.reason(failure);
     }
 
     /** Whether a connection that failed so may succeed with {@link #currentOfJava()}. */
@@ -155,8 +153,7 @@ public final class TlsContexts {
 
     /** When the certificate that is shown expires, in seconds since 1970. */
     double expirySeconds() {
-        return shown.map(certificate -> certificate.getNotAfter().getTime() / 1e3)
-                .orElse(0.0);
+        return shown.expirySeconds();
     }
 
     private SslContextBuilder builder(TlsCredentials credentials) {

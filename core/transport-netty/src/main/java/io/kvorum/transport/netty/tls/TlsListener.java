@@ -74,12 +74,22 @@ public final class TlsListener {
         contexts.current();
         metrics.gauge(
                 "kvorum_tls_certificate_expiry_seconds",
-                "Expiry time of this port's certificate, in seconds since the Unix epoch.",
-                contexts::expirySeconds,
+                "Earliest expiry time in this port's certificate chain, in seconds since the Unix epoch.",
+                this::expirySeconds,
                 "side",
                 side);
         this.failures = metrics.counter(
                 "kvorum_tls_handshakes_failed_total", "Connections whose TLS handshake failed.", "side", side);
+    }
+
+    /** Also reloads the files for the next scrape, because a port can go without a new connection for months. */
+    private double expirySeconds() {
+        try {
+            threads.execute(contexts::current);
+        } catch (RejectedExecutionException busyOrClosed) {
+            // The waiting handshakes reload them.
+        }
+        return contexts.expirySeconds();
     }
 
     /**

@@ -7,7 +7,8 @@ public final class Advice {
         {"invalid user ID or password", "check --user and the password"},
         {
             "etcdserver: permission denied",
-            "none of this user's roles permits the request; a user with the root role can grant the permission"
+            "none of this user's roles permits the request, or a server plug-in refused it; a user with the root role"
+                    + " can grant permissions"
         },
         {"request is too large", "the default limit is 1.5 MiB; the server's --max-request-bytes raises it"},
         {

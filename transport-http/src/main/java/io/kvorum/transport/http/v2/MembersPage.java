@@ -26,6 +26,7 @@ import io.kvorum.transport.http.json.JsonSyntaxException;
 import io.kvorum.transport.http.json.MessageReader;
 import io.kvorum.transport.http.v2.auth.Guard;
 import io.kvorum.transport.http.v2.auth.Logins;
+import io.kvorum.transport.http.v2.document.FailedCalls;
 import io.kvorum.transport.http.v2.document.MessageAnswers;
 import java.io.IOException;
 import java.util.List;
@@ -232,7 +233,9 @@ final class MembersPage implements HttpHandler {
         if (failure.is(ErrorCode.MEMBER_EXISTS)) {
             return answers.message(HttpStatus.CONFLICT, "membership: ID exists");
         }
-        return failure.is(ErrorCode.MEMBER_NOT_FOUND) ? unknown(Long.toHexString(member)) : failed();
+        return failure.is(ErrorCode.MEMBER_NOT_FOUND)
+                ? unknown(Long.toHexString(member))
+                : FailedCalls.response(failure, answers::message);
     }
 
     private HttpAnswer unknown(String id) {

@@ -19,6 +19,7 @@ import io.kvorum.transport.http.exchange.HttpStatus;
 import io.kvorum.transport.http.json.BytesForm;
 import io.kvorum.transport.http.json.JsonSyntaxException;
 import io.kvorum.transport.http.json.MessageReader;
+import io.kvorum.transport.http.v2.document.FailedCalls;
 import io.kvorum.transport.http.v2.document.MessageAnswers;
 import java.io.IOException;
 import java.util.List;
@@ -144,7 +145,7 @@ public final class AuthPages {
     private Reply<AuthAnswer> reply(HttpExchange exchange) {
         return Reply.of(
                 answer -> exchange.answer(answer(answer)),
-                failure -> exchange.answer(answers.message(HttpStatus.INTERNAL, "Internal Server Error")));
+                failure -> exchange.answer(FailedCalls.response(failure, answers::message)));
     }
 
     private HttpAnswer answer(AuthAnswer answer) {

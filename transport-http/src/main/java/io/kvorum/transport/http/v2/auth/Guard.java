@@ -5,6 +5,7 @@ import io.kvorum.api.RequestContext;
 import io.kvorum.api.v2.AuthV2;
 import io.kvorum.transport.http.exchange.HttpExchange;
 import io.kvorum.transport.http.exchange.HttpStatus;
+import io.kvorum.transport.http.v2.document.FailedCalls;
 import io.kvorum.transport.http.v2.document.MessageAnswers;
 
 /** Stands before what only {@code root} may do while users are switched on (V172, V204). */
@@ -25,7 +26,6 @@ public record Guard(AuthV2 auth) {
                                 exchange.answer(MessageAnswers.anonymous(HttpStatus.UNAUTHORIZED, REFUSAL));
                             }
                         },
-                        failure -> exchange.answer(
-                                MessageAnswers.anonymous(HttpStatus.INTERNAL, "Internal Server Error"))));
+                        failure -> exchange.answer(FailedCalls.response(failure, MessageAnswers::anonymous))));
     }
 }

@@ -11,6 +11,7 @@ import io.kvorum.api.v2pb.Action;
 import io.kvorum.transport.http.exchange.HttpAnswer;
 import io.kvorum.transport.http.exchange.HttpStatus;
 import io.kvorum.transport.http.v2.document.ClusterHeader;
+import io.kvorum.transport.http.v2.document.FailedCalls;
 import io.kvorum.transport.http.v2.document.JsonText;
 import java.util.List;
 
@@ -47,6 +48,9 @@ record KeyAnswers(NodeStatistics node) {
     HttpAnswer error(KvorumException failure) {
         if (failure.status() == StatusCode.INVALID_ARGUMENT) {
             return error(KeyError.INVALID_FIELD, failure.text(), 0);
+        }
+        if (FailedCalls.isDenied(failure)) {
+            return error(KeyError.UNAUTHORIZED, failure.text(), 0);
         }
         // v3 words it otherwise when there was nobody to ask.
         String cause = failure.is(ErrorCode.CONTEXT_DEADLINE_EXCEEDED) ? ErrorCode.TIMEOUT.text() : failure.text();

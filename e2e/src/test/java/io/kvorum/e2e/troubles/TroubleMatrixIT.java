@@ -3,6 +3,7 @@ package io.kvorum.e2e.troubles;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import io.kvorum.api.etcdserverpb.CompactionRequest;
 import io.kvorum.api.etcdserverpb.MemberAddRequest;
 import io.kvorum.api.etcdserverpb.MemberPromoteRequest;
 import io.kvorum.api.etcdserverpb.MemberRemoveRequest;
@@ -200,6 +201,7 @@ final class TroubleMatrixIT {
 
     /** The writes use up the space that the member has preallocated. */
     private void fillDisk() {
+        repairs.push(this::dropHistory);
         repairs.push(disk::makeRoom);
         byte[] value = new byte[500_000];
         new Random(1).nextBytes(value);
@@ -211,6 +213,17 @@ final class TroubleMatrixIT {
             disk.fill();
             untilSuccess(cluster.member(3), client -> client.kv().put(put));
         }
+    }
+
+    /** Otherwise the snapshot of a later replacement would contain all the values that filled the disk. */
+    private void dropHistory() {
+        untilSuccess(
+                cluster.member(3),
+                client -> client.kv()
+                        .compact(CompactionRequest.newBuilder()
+                                .setRevision(client.put("large", ""))
+                                .setPhysical(true)
+                                .build()));
     }
 
     private void replace(TestMember victim, TestMember replacement) {

@@ -95,7 +95,7 @@ public class DiskTroubleIT {
     })
     void aDiskHangs(String which, boolean leads, String owner) throws IOException {
         SmallDisk disk = prepare(which, leads);
-        disk.setFrozen(true);
+        disk.freezeBetweenWrites(victim.process().pid());
         try {
             Await.until(victim::log, () -> {
                 tryPut();

@@ -179,7 +179,7 @@ final class TroubleMatrixIT {
             case MOVED -> () -> move(victim);
             case DISK_HUNG ->
                 () -> {
-                    disk.setFrozen(true);
+                    disk.freezeBetweenWrites(victim.process().pid());
                     repairs.push(() -> disk.setFrozen(false));
                 };
             case DISK_FULL -> this::fillDisk;

@@ -24,7 +24,8 @@ record PresentedChain(List<X509Certificate> certificates) {
     /** The earliest expiry time, in seconds since the Unix epoch; 0 without a certificate. */
     double expirySeconds() {
         return certificates.stream()
-                .mapToDouble(certificate -> certificate.getNotAfter().getTime() / 1e3)
+                .mapToDouble(
+                        certificate -> certificate.getNotAfter().toInstant().toEpochMilli() / 1e3)
                 .min()
                 .orElse(0);
     }

@@ -55,7 +55,7 @@ final class PresentedChainTest {
     }
 
     private static double expirySeconds(IssuedCertificate issued) {
-        return issued.certificate().getNotAfter().getTime() / 1e3;
+        return issued.certificate().getNotAfter().toInstant().toEpochMilli() / 1e3;
     }
 
     private TlsIdentity withExpiredIntermediate() throws IOException {

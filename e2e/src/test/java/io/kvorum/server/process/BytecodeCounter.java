@@ -6,11 +6,16 @@ import com.sun.jdi.VirtualMachine;
 import com.sun.jdi.connect.AttachingConnector;
 import com.sun.jdi.connect.Connector;
 import com.sun.jdi.connect.IllegalConnectorArgumentsException;
+import com.sun.jdi.event.Event;
 import com.sun.jdi.event.EventSet;
+import com.sun.jdi.event.StepEvent;
 import com.sun.jdi.request.EventRequest;
 import com.sun.jdi.request.StepRequest;
 import java.io.IOException;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /** Counts the bytecodes that some threads of a child JVM execute, by stepping through them as a debugger does. */
@@ -43,17 +48,28 @@ final class BytecodeCounter implements AutoCloseable {
         return "-agentlib:jdwp=transport=dt_socket,server=y,suspend=n,quiet=y,address=127.0.0.1:" + port;
     }
 
-    /** The count until the work is done and the threads are quiet. */
+    /**
+     * The count until the work is done and the threads are quiet. An event loop that runs no channel handler is left out: only timers wake it,
+     * and more of them fire during a call on a slower machine.
+     */
     long during(Runnable work) throws InterruptedException {
         CompletableFuture<Void> done = CompletableFuture.runAsync(work, task -> new Thread(task).start());
-        long count = 0;
+        Map<ThreadReference, Long> counts = new HashMap<>();
+        Set<ThreadReference> serving = new HashSet<>();
         while (true) {
             EventSet steps = machine.eventQueue().remove(QUIET_MILLISECONDS);
             if (steps != null) {
-                count += steps.size();
+                for (Event event : steps) {
+                    if (event instanceof StepEvent step) {
+                        counts.merge(step.thread(), 1L, Long::sum);
+                        if (step.location().declaringType().name().endsWith("ChannelHandlerContext")) {
+                            serving.add(step.thread());
+                        }
+                    }
+                }
             } else if (done.isDone()) {
                 done.join();
-                return count;
+                return serving.stream().mapToLong(counts::get).sum();
             }
         }
     }

@@ -29,7 +29,8 @@ final class AgeingAllowances {
             new Allowance("net\\.openhft\\.chronicle\\.threads\\.YieldingPauser", 100, 0),
             // As in etcd, the ID of a removed member and its nine time series stay.
             new Allowance(
-                    ".*(spi\\.MemberId|ClusterMeters\\$\\$Lambda.*|runtime\\.(LabelSet|BucketCounts|MeterFamily.*))",
+                    ".*(spi\\.MemberId|(ClusterMeters|NodeMetrics)\\$\\$Lambda.*"
+                            + "|runtime\\.(LabelSet|BucketCounts|MeterFamily.*))",
                     0,
                     9L * REMOVED_MEMBERS_PER_ROUND),
             // The fields of the objects above. The heap's size bounds them.

@@ -103,8 +103,7 @@ final class Core {
                         checkpoint));
         this.callers = new Callers(config.authentication(), state.users(), tokens, state::publishedIndex, runtime);
         this.timeouts = new TimeoutReasons(config, runtime.clock(), leader, state.cluster(), peers);
-        this.memory = new StateMemory(
-                state, new StateMemory.Limit(self, config.limits().stateMemoryBytes()), runtime.metrics());
+        this.memory = new StateMemory(state, config, runtime);
         this.fingerprints = new FingerprintSampler(applyLane, state::fingerprint);
         this.progress = new ProgressMonitor(
                 config, runtime, applyLane, state.cluster(), leader::isKnown, peers, memory, fingerprints);

@@ -29,4 +29,13 @@ final class EngineSettingsTest {
                         .rowCacheBytes())
                 .isEqualTo(mebibytes << 20);
     }
+
+    @ParameterizedTest
+    @CsvSource({"--name=a, 24", "--storage=memory, 32", "--row-cache-bytes=16m, 34", "--state-memory-bytes=20m, 28"})
+    void theStateAndTheRowCacheShareHalfOfABudgetUnlessTheirLimitsAreRaised(String flag, long mebibytes) {
+        assertThat(EngineSettings.of(Settings.of("--memory-budget-bytes=48m", flag), IDENTITY)
+                        .limits()
+                        .stateAndCacheBytes())
+                .isEqualTo(mebibytes << 20);
+    }
 }

@@ -3,10 +3,19 @@ package io.kvorum.e2e.memory;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.common.util.concurrent.Futures;
 import com.google.protobuf.ByteString;
+import io.kvorum.api.etcdserverpb.CompactionRequest;
+import io.kvorum.api.etcdserverpb.RangeRequest;
+import io.kvorum.api.etcdserverpb.RangeResponse;
 import io.kvorum.e2e.GrpcClient;
+import io.kvorum.e2e.Http;
 import io.kvorum.server.process.ServerProcess;
+import io.kvorum.testing.Await;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Random;
+import java.util.concurrent.Future;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -42,10 +51,55 @@ final class FullStoreIT {
         fillAndEmpty("memory", new ManyKeys("k".repeat(1_000) + "/"));
     }
 
+    /** The deletions that a compaction keeps count half, so the second fill takes the index to half of the heap. */
+    @Test
+    void aLargeResponseWaitsOnlyWhileDeletedKeysOccupyItsMemory() {
+        ManyKeys large = new ManyKeys("large/");
+        ManyKeys cached = new ManyKeys("cached/");
+        Random random = new Random(1);
+        try (ServerProcess server = start("mapdb", 128);
+                GrpcClient client = new GrpcClient(server.endpoint())) {
+            large.put(client, 31, ByteString.copyFrom(new byte[1_000_000]), 0);
+            cached.put(client, 8_000, ByteString.copyFrom(new byte[1_000]), 0);
+            SmallHeaps.fill(client, random);
+            assertThat(client.kv().range(all(large)).getKvsCount()).isEqualTo(31);
+
+            SmallHeaps.emptyAndWrite(client, LargeRequests.ALL);
+            SmallHeaps.fill(client, random);
+            assertThat(client.kv().range(all(cached)).getKvsCount()).isEqualTo(8_000);
+            Await.until(
+                    Duration.ofMinutes(1),
+                    server::log,
+                    () -> server.log().contains("use a part of --client-memory-bytes"));
+            Future<RangeResponse> waiting = client.kvLater().range(all(large));
+            Await.until(
+                    Duration.ofMinutes(1),
+                    server::log,
+                    () -> Http.metric(server.endpoint(), "kvorum_client_memory_waiting") == 1);
+
+            long revision = client.get("none").getHeader().getRevision();
+            client.kv()
+                    .compact(
+                            CompactionRequest.newBuilder().setRevision(revision).build());
+            assertThat(Futures.getUnchecked(waiting).getKvsCount()).isEqualTo(31);
+        }
+    }
+
+    private static RangeRequest all(ManyKeys keys) {
+        return RangeRequest.newBuilder()
+                .setKey(keys.from())
+                .setRangeEnd(keys.end())
+                .build();
+    }
+
+    private ServerProcess start(String storage, int heapMebibytes) {
+        return ServerProcess.in(directory, SmallHeaps.flags(storage))
+                .variable("KVORUM_JAVA_OPTS", LargeRevisionsIT.javaOptions(heapMebibytes))
+                .start();
+    }
+
     private void fillAndEmpty(String storage, ManyKeys keys) {
-        try (ServerProcess server = ServerProcess.in(directory, SmallHeaps.flags(storage))
-                        .variable("KVORUM_JAVA_OPTS", LargeRevisionsIT.javaOptions(HEAP_MEBIBYTES))
-                        .start();
+        try (ServerProcess server = start(storage, HEAP_MEBIBYTES);
                 GrpcClient client = new GrpcClient(server.endpoint())) {
             assertThatThrownBy(() -> keys.put(client, Integer.MAX_VALUE, ByteString.EMPTY, 0))
                     .as(server::log)

@@ -50,7 +50,7 @@ public final class Callers {
         this.tokens = tokens;
         this.appliedIndex = appliedIndex;
         this.clock = runtime.clock();
-        this.signedMeters = CacheMeters.ofBytes(runtime.metrics(), "token", SIGNED_LETTERS_MAX);
+        this.signedMeters = CacheMeters.ofBytes(runtime.metrics(), "token", () -> SIGNED_LETTERS_MAX);
     }
 
     /** Adds the users of authenticators. Once, before the first call. */

@@ -49,7 +49,7 @@ public final class OutsideUsers implements Component {
         this.chain = new AuthenticatorChain(authenticators, runtime);
         this.clock = runtime.clock();
         long usersBytes = Math.min(USERS_BYTES_MAX, runtime.clientMemory().bytesMax() / 6);
-        this.meters = CacheMeters.ofBytes(runtime.metrics(), "authenticator", usersBytes + REJECTIONS_BYTES_MAX);
+        this.meters = CacheMeters.ofBytes(runtime.metrics(), "authenticator", () -> usersBytes + REJECTIONS_BYTES_MAX);
         this.users = Caffeine.newBuilder()
                 .maximumWeight(usersBytes)
                 .weigher((Credential credential, Verified verified) ->

@@ -9,6 +9,7 @@ package io.kvorum.engine.config;
  * @param rowCacheBytes memory for rows that are read or were just written; 0 switches the cache off
  * @param stateMemoryBytes heap for the key index, leases and users, above which writes that add to them are refused
  * @param heapBytes the heap that the member may use: its memory budget, or else the JVM's maximum
+ * @param stateAndCacheBytes heap for the state and the row cache together; the cache shrinks to fit
  */
 public record Limits(
         int requestBytesMax,
@@ -16,13 +17,21 @@ public record Limits(
         long quotaBytes,
         long rowCacheBytes,
         long stateMemoryBytes,
-        long heapBytes) {
+        long heapBytes,
+        long stateAndCacheBytes) {
     /** No quota. */
     public static final long NO_QUOTA = Long.MAX_VALUE;
 
     /** With buffers of their full size. */
     public Limits(int requestBytesMax, int operationsMax, long quotaBytes, long rowCacheBytes, long stateMemoryBytes) {
-        this(requestBytesMax, operationsMax, quotaBytes, rowCacheBytes, stateMemoryBytes, Long.MAX_VALUE);
+        this(
+                requestBytesMax,
+                operationsMax,
+                quotaBytes,
+                rowCacheBytes,
+                stateMemoryBytes,
+                Long.MAX_VALUE,
+                Long.MAX_VALUE);
     }
 
     /** Without a limit on the heap. */

@@ -5,8 +5,10 @@ import io.kvorum.api.etcdserverpb.AlarmMember;
 import io.kvorum.api.etcdserverpb.AlarmType;
 import io.kvorum.api.etcdserverpb.Member;
 import io.kvorum.engine.component.Component;
+import io.kvorum.engine.config.EngineConfig;
 import io.kvorum.spi.MemberId;
 import io.kvorum.spi.runtime.Metrics;
+import io.kvorum.spi.runtime.NodeRuntime;
 import io.kvorum.state.ReplicatedState;
 import io.kvorum.state.access.AuthView;
 import io.kvorum.state.mvcc.index.IndexMemory;
@@ -51,6 +53,7 @@ public final class StateMemory implements Component {
     private final Limit own;
     private final OlderPeers olderPeers;
     private final OlderMemory older;
+    private final HeapPressure pressure;
     private final AtomicLong growth = new AtomicLong();
     private final AtomicLong admitted = new AtomicLong();
     private final AtomicBoolean outdated = new AtomicBoolean(true);
@@ -65,12 +68,14 @@ public final class StateMemory implements Component {
     private @Nullable AuthState usersV2;
     private boolean warned;
 
-    public StateMemory(ReplicatedState state, Limit own, Metrics metrics) {
+    public StateMemory(ReplicatedState state, EngineConfig config, NodeRuntime runtime) {
         this.state = state;
-        this.own = own;
+        this.own = new Limit(config.member().id(), config.limits().stateMemoryBytes());
+        this.pressure = new HeapPressure(config.limits(), state.keys().caches(), runtime.clientMemory());
         this.olderPeers = new OlderPeers(own.member());
         this.older = new OlderMemory(state);
         this.limit = own;
+        Metrics metrics = runtime.metrics();
         metrics.gauge(
                 "kvorum_state_memory_bytes", "Estimated heap that the key index, leases and users need.", this::bytes);
         metrics.gauge(
@@ -87,6 +92,16 @@ public final class StateMemory implements Component {
                 + state.leases().heapBytes()
                 + storageBytes()
                 - uncountedDeletionBytes;
+    }
+
+    /** Unlike {@link #bytes}, counts the deletions that a compaction has kept in full. */
+    private long occupiedBytes() {
+        return indexBytes
+                + keptIndexBytes
+                + growth.get()
+                + userBytes
+                + state.leases().heapBytes()
+                + state.storage().heapBytes();
     }
 
     /** Rows that the operator cannot remove must not keep the state full, so they count only in part. */
@@ -226,7 +241,7 @@ public final class StateMemory implements Component {
             growth.addAndGet(-grown);
             indexBytes = measured;
             keptDeletionBytes = state.storage().heapBytes() == 0 ? 0 : index.keptRowBytes();
-            keptIndexBytes = measured + state.storage().heapBytes() > keptMax ? index.keptIndexBytes() : 0;
+            keptIndexBytes = measured + state.storage().heapBytes() > limitBytes / 4 ? index.keptIndexBytes() : 0;
         }
         long keptByParts =
                 state.parts().stream().mapToLong(ReplicatedPart::keptRowBytes).sum();
@@ -235,6 +250,7 @@ public final class StateMemory implements Component {
         long kept = keptIndexBytes + keptDeletionBytes / 2 + Math.min(keptByParts, limitBytes / 2);
         uncountedDeletionBytes = Math.max(0, kept - keptMax);
         older.update(olderPeers.smallest().isPresent(), due);
+        pressure.update(occupiedBytes());
     }
 
     private void logTransition() {

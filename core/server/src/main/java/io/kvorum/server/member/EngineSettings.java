@@ -67,7 +67,8 @@ public final class EngineSettings {
                         quota < 0 ? Limits.NO_QUOTA : quota,
                         rowCache,
                         configuration.get(PartSettings.STATE_MEMORY_BYTES),
-                        heap),
+                        heap,
+                        HeapShare.stateAndCacheBytes(configuration)),
                 new CompactionPace(
                         batch == 0 ? COMPACTION_BATCH_DEFAULT : (int) batch,
                         pause.isZero() ? COMPACTION_PAUSE_DEFAULT : pause,

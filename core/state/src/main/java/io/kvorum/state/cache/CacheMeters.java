@@ -2,12 +2,13 @@ package io.kvorum.state.cache;
 
 import io.kvorum.spi.runtime.Metrics;
 import io.kvorum.spi.runtime.Metrics.Counter;
+import java.util.function.LongSupplier;
 
 /** Counts the hits and misses of one cache, and publishes its capacity. Any thread. */
 public record CacheMeters(Counter hits, Counter misses) {
     /** For a cache that is limited by size. */
-    public static CacheMeters ofBytes(Metrics metrics, String cache, long capacity) {
-        metrics.gauge("kvorum_cache_capacity_bytes", "Size limit of a cache.", () -> capacity, "cache", cache);
+    public static CacheMeters ofBytes(Metrics metrics, String cache, LongSupplier capacity) {
+        metrics.gauge("kvorum_cache_capacity_bytes", "Size limit of a cache.", capacity::getAsLong, "cache", cache);
         return of(metrics, cache);
     }
 

@@ -23,10 +23,9 @@ import io.kvorum.state.mvcc.key.ChangeQuery;
 import io.kvorum.state.mvcc.key.KeyInterval;
 import io.kvorum.state.mvcc.key.PastChange;
 import io.kvorum.state.mvcc.key.RevisionChanges;
-import io.kvorum.state.mvcc.row.FetchedRows;
 import io.kvorum.state.mvcc.row.LeaseFilter;
 import io.kvorum.state.mvcc.row.PendingRows;
-import io.kvorum.state.mvcc.row.RowCache;
+import io.kvorum.state.mvcc.row.RowCaches;
 import io.kvorum.state.mvcc.row.RowMeter;
 import io.kvorum.state.mvcc.row.RowReader;
 import io.kvorum.state.mvcc.row.SpilledRows;
@@ -58,8 +57,7 @@ public final class MvccStore implements History {
     private final PendingRows pending = new PendingRows();
     private final CheckpointSchedule checkpoints = new CheckpointSchedule();
     private final SpilledRows spilled;
-    private final RowCache written;
-    private final FetchedRows fetched;
+    private final RowCaches caches;
     private final RowReader rowReader;
     private final MvccMetrics metrics;
     private final Compaction compaction;
@@ -88,10 +86,9 @@ public final class MvccStore implements History {
     public MvccStore(StorageBackend backend, Metrics metrics, long rowCacheBytes) {
         this.backend = backend;
         this.spilled = new SpilledRows(backend);
-        this.written = new RowCache(rowCacheBytes / 2);
-        this.fetched = new FetchedRows(rowCacheBytes / 2);
+        this.caches = new RowCaches(rowCacheBytes);
         this.rowReader =
-                new RowReader(backend, written, fetched, pastPairs, CacheMeters.ofBytes(metrics, "row", rowCacheBytes));
+                new RowReader(backend, caches, pastPairs, CacheMeters.ofBytes(metrics, "row", caches::capacity));
         this.compaction = new Compaction(index);
         this.metrics = new MvccMetrics(metrics, this, compaction);
         this.hasher = new KeyHasher(this, backend, index);
@@ -125,8 +122,7 @@ public final class MvccStore implements History {
         index.takeOver(history.index());
         checkpoints.takeOver(history.checkpoints());
         pending.clear();
-        written.clear();
-        fetched.clear();
+        caches.clear();
         hasher.forget();
         compactRevision = compaction.restore(backend);
         current = Math.max(Math.max(FIRST_REVISION, compactRevision), history.newest());
@@ -168,6 +164,10 @@ public final class MvccStore implements History {
     /** Estimated heap of the changes since the last {@link #publish}; without bound after a large revision. Apply lane. */
     public long pendingBytes() {
         return spilled.isUnfinished() ? Long.MAX_VALUE - 1 : pending.bytes();
+    }
+
+    public RowCaches caches() {
+        return caches;
     }
 
     /** A number that grows while a large revision is being written. Any thread. */
@@ -438,7 +438,7 @@ public final class MvccStore implements History {
 
     void noteRow(long main, int sub, byte[] row, ByteString view) {
         pending.add(main, sub, row, view);
-        written.put(main, sub, view);
+        caches.putWritten(main, sub, view);
         checkpoints.noteRow(row.length);
     }
 

@@ -39,8 +39,7 @@ public final class RowReader implements PairFields {
     private static final int STRIPPED_ROWS_MAX = 64;
 
     private final StorageBackend backend;
-    private final RowCache written;
-    private final FetchedRows fetched;
+    private final RowCaches caches;
     private final PastPairs pastPairs;
     private final CacheMeters cache;
     private LeaseFilter leases = (key, revision) -> true;
@@ -48,16 +47,12 @@ public final class RowReader implements PairFields {
     /**
      * Makes a reader.
      *
-     * @param written rows of late writes
-     * @param fetched rows that readers had to fetch
      * @param cache counts each row once; an attempt to serve a selection from memory alone counts only if it succeeds
      */
-    public RowReader(
-            StorageBackend backend, RowCache written, FetchedRows fetched, PastPairs pastPairs, CacheMeters cache) {
+    public RowReader(StorageBackend backend, RowCaches caches, PastPairs pastPairs, CacheMeters cache) {
         this.cache = cache;
         this.backend = backend;
-        this.written = written;
-        this.fetched = fetched;
+        this.caches = caches;
         this.pastPairs = pastPairs;
     }
 
@@ -84,17 +79,12 @@ public final class RowReader implements PairFields {
 
     private ByteString remembered(long main, int sub, PendingRows pending) {
         ByteString row = pending == null ? null : pending.get(main, sub);
-        return row == null ? remembered(main, sub) : row;
-    }
-
-    private ByteString remembered(long main, int sub) {
-        ByteString row = written.get(main, sub);
-        return row == null ? fetched.get(main, sub) : row;
+        return row == null ? caches.get(main, sub) : row;
     }
 
     /** One row that is unlikely to be read again, and so is not added to the cache; null if it is gone. */
     public ByteString rowOnce(long main, int sub) {
-        ByteString row = remembered(main, sub);
+        ByteString row = caches.get(main, sub);
         cache.count(row != null);
         Bytes stored = row == null ? backend.get(EngineRows.KEYS, RevisionBytes.of(main, sub)) : null;
         return stored == null ? row : view(stored);
@@ -116,13 +106,13 @@ public final class RowReader implements PairFields {
 
     /** One row, or null if it is gone. */
     public ByteString row(long main, int sub) {
-        ByteString row = remembered(main, sub);
+        ByteString row = caches.get(main, sub);
         cache.count(row != null);
         if (row == null) {
             Bytes stored = backend.get(EngineRows.KEYS, RevisionBytes.of(main, sub));
             if (stored != null) {
                 row = view(stored);
-                fetched.put(main, sub, row);
+                caches.putFetched(main, sub, row);
             }
         }
         return row;
@@ -187,7 +177,7 @@ public final class RowReader implements PairFields {
         }
         for (int index : ordered) {
             if (rows[index] != null && rows[index].size() <= LISTED_ROW_BYTES_MAX) {
-                fetched.put(selection.modRevision(index), selection.subRevision(index), rows[index]);
+                caches.putFetched(selection.modRevision(index), selection.subRevision(index), rows[index]);
             }
         }
     }

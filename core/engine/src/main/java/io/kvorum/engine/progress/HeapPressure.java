@@ -1,0 +1,52 @@
+package io.kvorum.engine.progress;
+
+import io.kvorum.engine.config.Limits;
+import io.kvorum.spi.runtime.MemoryBudget;
+import io.kvorum.state.mvcc.row.RowCaches;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Makes room for a state that outgrows its share of the heap. The row cache shrinks first. Deletions are never rejected and can take the
+ * state above its limit; only that excess is charged to the clients' budget. One thread at a time.
+ */
+final class HeapPressure {
+    private static final Logger LOG = LoggerFactory.getLogger(HeapPressure.class);
+
+    private final Limits limits;
+    private final RowCaches caches;
+    private final MemoryBudget clients;
+    private long charged;
+
+    HeapPressure(Limits limits, RowCaches caches, MemoryBudget clients) {
+        this.limits = limits;
+        this.caches = caches;
+        this.clients = clients;
+    }
+
+    /** @param stateBytes the heap that the state occupies, including what does not count towards its limit */
+    void update(long stateBytes) {
+        caches.fit(limits.stateAndCacheBytes() - stateBytes);
+        // Admission lets the state overshoot a little, and the largest response must still fit then.
+        long excess = stateBytes - Math.max(limits.stateAndCacheBytes(), limits.stateMemoryBytes());
+        boolean tolerated = excess <= limits.stateMemoryBytes() / 8;
+        // The other half serves the requests that free memory.
+        charge(tolerated ? 0 : Math.min(excess, clients.bytesMax() / 2));
+    }
+
+    private void charge(long bytes) {
+        if (bytes > charged) {
+            clients.takeAnyway(bytes - charged);
+        } else if (bytes < charged) {
+            clients.give(charged - bytes);
+        }
+        if (charged == 0 && bytes > 0) {
+            LOG.warn(
+                    "keys and their history use a part of --client-memory-bytes, so large responses may fail with"
+                            + " \"too many requests\"; compact at a revision after the last deletion, or restart with a larger heap");
+        } else if (charged > 0 && bytes == 0) {
+            LOG.info("keys and their history no longer use a part of --client-memory-bytes");
+        }
+        charged = bytes;
+    }
+}

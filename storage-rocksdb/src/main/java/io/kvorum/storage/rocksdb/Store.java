@@ -46,6 +46,9 @@ final class Store {
     /** The number of rows that one native call looks up. */
     private static final int ROWS_AT_ONCE = 128;
 
+    /** That call returns no more values once it has this many bytes, because they are all in the heap before a visitor can object. */
+    private static final long BYTES_AT_ONCE = 2 << 20;
+
     /** For the manifest, and the metadata of the new files. */
     private static final long FLUSH_RESERVE_BYTES = 1 << 20;
 
@@ -56,7 +59,7 @@ final class Store {
     private final List<ColumnFamilyHandle> handles;
     private final List<Column> columns = new ArrayList<>();
     private final WriteOptions writeOptions = new WriteOptions().setDisableWAL(true);
-    private final ReadOptions reading = new ReadOptions();
+    private final ReadOptions reading = new ReadOptions().setValueSizeSoftLimit(BYTES_AT_ONCE);
     private final Set<StoreUser> users = ConcurrentHashMap.newKeySet();
     private final ReentrantReadWriteLock calls = new ReentrantReadWriteLock();
     private final AtomicLong unflushedBytes = new AtomicLong();
@@ -259,7 +262,8 @@ final class Store {
                 throw health.fail("cannot read rows of keyspace " + keyspace.name(), failed);
             }
             for (int i = 0; i < values.size(); i++) {
-                // multiGet also returns null for a row that it failed to read; get throws in that case
+                // multiGet also returns null for a row beyond its size limit, or one that it failed to read; get then
+                // throws
                 Bytes value = values.get(i) == null ? get(keyspace, some.get(i), reading) : Bytes.wrap(values.get(i));
                 if (value != null) {
                     visitor.row(some.get(i), value);

@@ -7,6 +7,7 @@ import io.kvorum.state.mvcc.index.Selection;
 import io.kvorum.state.mvcc.key.KeyInterval;
 import io.kvorum.state.mvcc.row.RowMeter;
 import java.util.List;
+import java.util.function.Predicate;
 
 /** The key space at one published revision, for readers on any thread. */
 final class PublishedView implements ReadView {
@@ -58,6 +59,12 @@ final class PublishedView implements ReadView {
     public Selection first(KeyInterval interval, long atRevision, long pairsMax) {
         long at = MvccStore.checkedRevision(atRevision, revision, compactRevision());
         return store.readable(at, since, () -> store.first(interval, at, pairsMax));
+    }
+
+    @Override
+    public boolean allMatch(Selection selection, boolean wholeRows, Predicate<ByteString> test) {
+        return MvccStore.present(store.readable(
+                selection.revision(), since, () -> store.rowReader().allMatch(selection, wholeRows, null, test)));
     }
 
     @Override

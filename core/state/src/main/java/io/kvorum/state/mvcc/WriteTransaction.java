@@ -15,6 +15,7 @@ import io.kvorum.state.mvcc.row.RowMeter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * The changes of one command, which all carry the same revision (R2). Its reads see its own earlier changes and those of
@@ -30,8 +31,8 @@ public final class WriteTransaction implements ReadView {
     private final IndexEntry before = new IndexEntry();
     private int changed;
 
-    /** Estimated heap of the deletions in {@link #changes}. Puts are bounded by the size of the request. */
-    private long deletionBytes;
+    /** Estimated heap of the deletions and copied values in {@link #changes}, which the size of the request does not bound. */
+    private long unboundedBytes;
 
     private boolean ended;
 
@@ -76,6 +77,11 @@ public final class WriteTransaction implements ReadView {
     @Override
     public Selection first(KeyInterval interval, long revision, long pairsMax) {
         return store.first(interval, MvccStore.checkedRevision(revision, revision(), compactRevision()), pairsMax);
+    }
+
+    @Override
+    public boolean allMatch(Selection selection, boolean wholeRows, Predicate<ByteString> test) {
+        return MvccStore.present(store.rowReader().allMatch(selection, wholeRows, store.pending(), test));
     }
 
     @Override
@@ -131,13 +137,18 @@ public final class WriteTransaction implements ReadView {
         store.noteRow(newRevision, changed++, row, UnsafeByteOperations.unsafeWrap(row));
         // The row ends with the key. Sharing it saves a copy of every key in a large deletion.
         changes.add(new Change(UnsafeByteOperations.unsafeWrap(row, row.length - key.size(), key.size()), null, false));
-        deletionBytes += PendingRows.CHANGE_BYTES + row.length;
-        if (deletionBytes > RevisionChanges.BYTES_MAX) {
+        addUnbounded(PendingRows.CHANGE_BYTES + row.length);
+        return true;
+    }
+
+    /** Counts heap of the last change that did not come from the request, and spills the changes if there is too much of it. */
+    public void addUnbounded(long bytes) {
+        unboundedBytes += bytes;
+        if (unboundedBytes > RevisionChanges.BYTES_MAX) {
             store.spill();
             changes.clear();
-            deletionBytes = 0;
+            unboundedBytes = 0;
         }
-        return true;
     }
 
     /** Visits the keys of an interval that exist now, ascending. The action may delete them. */

@@ -31,25 +31,24 @@ final class Guards {
             return matches(guard, Long.compare(state == null ? 0 : number(guard, state), operand(guard)));
         }
         KeyInterval rest = KeyInterval.of(guard.getKey(), guard.getRangeEnd());
-        List<ByteString> rows = rows(view, guard, rest);
-        if (rows.isEmpty()) {
+        Selection page = view.first(rest, 0, PAIRS_TOGETHER);
+        if (page.size() == 0) {
             return guard.getTarget() != Compare.CompareTarget.VALUE && matches(guard, compareMissing(guard));
         }
-        while (!rows.isEmpty()) {
-            for (ByteString row : rows) {
-                if (!matches(guard, compareRow(guard, row))) {
-                    return false;
-                }
-            }
-            rest = rest.after(Rows.key(rows.get(rows.size() - 1)));
-            rows = rows.size() < PAIRS_TOGETHER ? List.of() : rows(view, guard, rest);
+        if (guard.getRangeEnd().isEmpty()) {
+            // Unlike the rows of an interval, this one is cached whatever its size.
+            ByteString row = view.rows(page).get(0);
+            view.release(row);
+            return matches(guard, compareRow(guard, row));
         }
-        return true;
-    }
-
-    private static List<ByteString> rows(ReadView view, Compare guard, KeyInterval interval) {
-        Selection selection = view.first(interval, 0, PAIRS_TOGETHER);
-        return isIndexed(guard) ? view.rowsWithoutValue(selection, false) : view.rows(selection);
+        while (view.allMatch(page, !isIndexed(guard), row -> matches(guard, compareRow(guard, row)))) {
+            if (page.size() < PAIRS_TOGETHER) {
+                return true;
+            }
+            rest = rest.after(page.leaf(PAIRS_TOGETHER - 1).keyBytes(page.slot(PAIRS_TOGETHER - 1)));
+            page = view.first(rest, 0, PAIRS_TOGETHER);
+        }
+        return false;
     }
 
     /** Whether the guard has to look at rows, or at more than one key. */

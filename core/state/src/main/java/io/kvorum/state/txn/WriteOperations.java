@@ -69,6 +69,9 @@ final class WriteOperations {
             lease = request.getIgnoreLease() ? Rows.lease(previous) : lease;
         }
         transaction.put(key, value, lease);
+        if (request.getIgnoreValue()) {
+            transaction.addUnbounded(value.size());
+        }
         leases.attach(key, lease);
         empty.remove(key);
         noteEnd();

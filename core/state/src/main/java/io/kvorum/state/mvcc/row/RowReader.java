@@ -4,8 +4,6 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import io.kvorum.api.answer.Rows;
 import io.kvorum.spi.Bytes;
-import io.kvorum.spi.storage.KeyRange;
-import io.kvorum.spi.storage.RowCursor;
 import io.kvorum.spi.storage.StorageBackend;
 import io.kvorum.state.cache.CacheMeters;
 import io.kvorum.state.mvcc.index.FoundRevision;
@@ -14,32 +12,19 @@ import io.kvorum.state.mvcc.index.PairFields;
 import io.kvorum.state.mvcc.index.PastPairs;
 import io.kvorum.state.mvcc.index.Selection;
 import io.kvorum.state.schema.EngineRows;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.ObjIntConsumer;
+import java.util.function.Predicate;
 
 /**
  * Fetches the rows of a selection: from the cache, the rest from the storage in the order in which it lies there. Any
  * thread.
  */
 public final class RowReader implements PairFields {
-    /** Rows that follow one another are read by a scan from this number on. */
-    private static final int SCAN_ROWS_MIN = 8;
-
-    /** A scan may meet so many rows per row that is wanted. */
-    private static final int SCAN_ROWS_PER_WANTED = 4;
-
-    /**
-     * A larger row is cached only if it was read alone. The large rows of a list would pass through the cache just long enough to be
-     * promoted to the old generation, and cause full collections.
-     */
-    private static final int LISTED_ROW_BYTES_MAX = 2_048;
-
-    /** A read without values fetches at most this many rows at once, to drop their values. */
-    private static final int STRIPPED_ROWS_MAX = 64;
-
     private final StorageBackend backend;
     private final RowCaches caches;
+    private final RowFetcher fetcher;
     private final PastPairs pastPairs;
     private final CacheMeters cache;
     private LeaseFilter leases = (key, revision) -> true;
@@ -53,6 +38,7 @@ public final class RowReader implements PairFields {
         this.cache = cache;
         this.backend = backend;
         this.caches = caches;
+        this.fetcher = new RowFetcher(backend, caches, cache);
         this.pastPairs = pastPairs;
     }
 
@@ -143,7 +129,10 @@ public final class RowReader implements PairFields {
             rows[index] = row(selection.modRevision(index), selection.subRevision(index));
             meter.add(rows[index] == null ? 0 : rows[index].size());
         } else if (missingCount > 1) {
-            fetch(selection, rows, Arrays.copyOf(missing, missingCount), meter);
+            fetcher.fetch(selection, Arrays.copyOf(missing, missingCount), (row, index) -> {
+                rows[index] = row;
+                meter.add(row.size());
+            });
         }
         for (ByteString row : rows) {
             if (row == null) {
@@ -151,97 +140,6 @@ public final class RowReader implements PairFields {
             }
         }
         return List.of(rows);
-    }
-
-    private void fetch(Selection selection, ByteString[] rows, int[] missing, RowMeter meter) {
-        cache.misses().add(missing.length);
-        int[] ordered = inRevisionOrder(selection, missing);
-        int start = 0;
-        List<Bytes> scattered = new ArrayList<>();
-        int[] scatteredIndexes = new int[ordered.length];
-        while (start < ordered.length) {
-            int end = start + 1;
-            while (end < ordered.length && follows(selection, ordered[end - 1], ordered[end])) {
-                end++;
-            }
-            boolean scanned = end - start >= SCAN_ROWS_MIN && scan(selection, rows, ordered, start, end, meter);
-            for (int i = start; !scanned && i < end; i++) {
-                int index = ordered[i];
-                scatteredIndexes[scattered.size()] = index;
-                scattered.add(RevisionBytes.of(selection.modRevision(index), selection.subRevision(index)));
-            }
-            start = end;
-        }
-        if (!scattered.isEmpty()) {
-            fetchScattered(rows, scattered, scatteredIndexes, meter);
-        }
-        for (int index : ordered) {
-            if (rows[index] != null && rows[index].size() <= LISTED_ROW_BYTES_MAX) {
-                caches.putFetched(selection.modRevision(index), selection.subRevision(index), rows[index]);
-            }
-        }
-    }
-
-    private void fetchScattered(ByteString[] rows, List<Bytes> keys, int[] indexes, RowMeter meter) {
-        int[] position = {0};
-        backend.getAll(EngineRows.KEYS, keys, (key, value) -> {
-            while (!keys.get(position[0]).equals(key)) {
-                position[0]++;
-            }
-            rows[indexes[position[0]++]] = view(value);
-            meter.add(value.length());
-        });
-    }
-
-    /** Reads a run of rows that follow one another; false if too much lies between them. */
-    private boolean scan(Selection selection, ByteString[] rows, int[] ordered, int start, int end, RowMeter meter) {
-        Bytes from = key(selection, ordered[start]);
-        int limit = SCAN_ROWS_PER_WANTED * (end - start);
-        int at = start;
-        try (RowCursor cursor = backend.scan(EngineRows.KEYS, new KeyRange(from, null), false, limit)) {
-            while (at < end && cursor.next()) {
-                Bytes found = cursor.key();
-                long main = RevisionBytes.main(found);
-                int sub = RevisionBytes.sub(found);
-                while (at < end && compare(selection, ordered[at], main, sub) < 0) {
-                    at++;
-                }
-                if (at < end && compare(selection, ordered[at], main, sub) == 0) {
-                    rows[ordered[at++]] = view(cursor.value());
-                    meter.add(cursor.value().length());
-                }
-            }
-        }
-        return at == end;
-    }
-
-    private static int[] inRevisionOrder(Selection selection, int[] indexes) {
-        boolean sorted = true;
-        for (int i = 1; sorted && i < indexes.length; i++) {
-            int previous = indexes[i - 1];
-            sorted = compare(selection, indexes[i], selection.modRevision(previous), selection.subRevision(previous))
-                    > 0;
-        }
-        if (sorted) {
-            return indexes;
-        }
-        Integer[] boxed = Arrays.stream(indexes).boxed().toArray(Integer[]::new);
-        Arrays.sort(boxed, (a, b) -> compare(selection, a, selection.modRevision(b), selection.subRevision(b)));
-        return Arrays.stream(boxed).mapToInt(Integer::intValue).toArray();
-    }
-
-    private static boolean follows(Selection selection, int previous, int next) {
-        long gap = selection.modRevision(next) - selection.modRevision(previous);
-        return gap <= 1;
-    }
-
-    private static int compare(Selection selection, int index, long main, int sub) {
-        int order = Long.compare(selection.modRevision(index), main);
-        return order == 0 ? Integer.compare(selection.subRevision(index), sub) : order;
-    }
-
-    private static Bytes key(Selection selection, int index) {
-        return RevisionBytes.of(selection.modRevision(index), selection.subRevision(index));
     }
 
     /** Before the first read. Without a filter, any key may have a lease. */
@@ -257,40 +155,35 @@ public final class RowReader implements PairFields {
             Selection selection, boolean withLease, PendingRows pending, RowMeter meter) {
         meter.expect(selection.size());
         ByteString[] rows = new ByteString[selection.size()];
-        int[] missing = new int[Math.min(rows.length, STRIPPED_ROWS_MAX)];
-        int missingCount = 0;
-        int known = 0;
-        FoundRevision found = new FoundRevision();
-        for (int i = 0; i < rows.length; i++) {
-            rows[i] = knownWithoutValue(selection, i, withLease, pending, found);
-            if (rows[i] == null) {
-                missing[missingCount++] = i;
-            } else {
-                known++;
-                meter.add(rows[i].size());
-            }
-            if (missingCount == missing.length || (missingCount > 0 && i == rows.length - 1)) {
-                if (!fetchWithoutValue(selection, rows, Arrays.copyOf(missing, missingCount), meter)) {
-                    return null;
-                }
-                missingCount = 0;
-            }
-        }
-        cache.hits().add(known);
-        return List.of(rows);
+        boolean complete = visitWithoutValue(selection, withLease, pending, (row, index) -> {
+            rows[index] = row;
+            meter.add(row.size());
+        });
+        return complete ? List.of(rows) : null;
     }
 
-    /** Returns false if a row is gone. */
-    private boolean fetchWithoutValue(Selection selection, ByteString[] rows, int[] missing, RowMeter meter) {
-        fetch(selection, rows, missing, RowMeter.NONE);
-        for (int index : missing) {
-            if (rows[index] == null) {
-                return false;
-            }
-            rows[index] = stripped(rows[index]);
-            meter.add(rows[index].size());
-        }
-        return true;
+    private boolean visitWithoutValue(
+            Selection selection, boolean withLease, PendingRows pending, ObjIntConsumer<ByteString> visitor) {
+        FoundRevision found = new FoundRevision();
+        return fetcher.visit(
+                selection,
+                index -> knownWithoutValue(selection, index, withLease, pending, found),
+                RowReader::stripped,
+                visitor);
+    }
+
+    /** See {@link io.kvorum.state.mvcc.ReadView#allMatch}. Returns null if a row is gone. */
+    public Boolean allMatch(Selection selection, boolean wholeRows, PendingRows pending, Predicate<ByteString> test) {
+        boolean[] matches = {true};
+        ObjIntConsumer<ByteString> visitor = (row, index) -> matches[0] &= test.test(row);
+        boolean complete = wholeRows
+                ? fetcher.visit(
+                        selection,
+                        index -> remembered(selection.modRevision(index), selection.subRevision(index), pending),
+                        row -> row,
+                        visitor)
+                : visitWithoutValue(selection, false, pending, visitor);
+        return complete ? matches[0] : null;
     }
 
     /** The pairs without value, or null if one of them is neither in the index nor in the cache. */

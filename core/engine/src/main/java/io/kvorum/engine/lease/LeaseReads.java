@@ -89,11 +89,12 @@ public final class LeaseReads {
                 .setHeader(header.get().toMessage())
                 .setID(request.getID());
         TimedLease record = table.find(request.getID());
-        if (record == null) {
-            return answer.setTTL(-1).build();
-        }
-        if (request.getKeys()) {
+        if (record != null && request.getKeys()) {
             answer.addAllKeys(record.keys());
+        }
+        // Checked after the keys are read, because a revocation drops them.
+        if (record == null || record.revoked()) {
+            return answer.clearKeys().setTTL(-1).build();
         }
         return answer.setTTL(clock.secondsLeft(record))
                 .setGrantedTTL(record.lifetimeSeconds())

@@ -65,8 +65,10 @@ public class LeaseRecord implements SortedKeys, AttachedLease {
         return revoked;
     }
 
+    /** Drops the keys, because the observer may keep this record for long. */
     void revoke() {
         revoked = true;
+        keys = null;
     }
 
     @SuppressWarnings("unchecked")

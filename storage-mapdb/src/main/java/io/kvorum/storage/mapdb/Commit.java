@@ -8,7 +8,7 @@ import io.kvorum.storage.mapdb.value.ValueFile;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.UnaryOperator;
 
@@ -17,9 +17,11 @@ public final class Commit implements Runnable {
     private final Generation generation;
     private final FreeSpace space;
     private final List<ValueFile> obsolete;
-    private final FrozenPages frozen;
     private final UnaryOperator<StorageException> onFailure;
-    private final AtomicBoolean begun = new AtomicBoolean();
+
+    /** Taken by the thread that runs the commit, so that a finished commit keeps no pages. */
+    private final AtomicReference<FrozenPages> unwritten;
+
     private final CompletableFuture<Void> stage = new CompletableFuture<>();
 
     /**
@@ -32,7 +34,7 @@ public final class Commit implements Runnable {
         this.generation = generation;
         this.space = space;
         this.obsolete = generation.prepareValues();
-        this.frozen = generation.freeze();
+        this.unwritten = new AtomicReference<>(generation.freeze());
         this.onFailure = onFailure;
     }
 
@@ -42,7 +44,8 @@ public final class Commit implements Runnable {
 
     @Override
     public void run() {
-        if (!begun.compareAndSet(false, true)) {
+        FrozenPages frozen = unwritten.getAndSet(null);
+        if (frozen == null) {
             return;
         }
         try {

@@ -3,7 +3,6 @@ package io.kvorum.e2e.memory;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.google.common.util.concurrent.Futures;
 import com.google.protobuf.ByteString;
 import io.kvorum.api.etcdserverpb.CompactionRequest;
 import io.kvorum.api.etcdserverpb.RangeRequest;
@@ -53,7 +52,7 @@ final class FullStoreIT {
 
     /** The deletions that a compaction keeps count half, so the second fill takes the index to half of the heap. */
     @Test
-    void aLargeResponseWaitsOnlyWhileDeletedKeysOccupyItsMemory() {
+    void aLargeResponseWaitsOnlyWhileDeletedKeysOccupyItsMemory() throws Exception {
         ManyKeys large = new ManyKeys("large/");
         ManyKeys cached = new ManyKeys("cached/");
         Random random = new Random(1);
@@ -81,7 +80,7 @@ final class FullStoreIT {
             client.kv()
                     .compact(
                             CompactionRequest.newBuilder().setRevision(revision).build());
-            assertThat(Futures.getUnchecked(waiting).getKvsCount()).isEqualTo(31);
+            assertThat(waiting.get().getKvsCount()).isEqualTo(31);
         }
     }
 

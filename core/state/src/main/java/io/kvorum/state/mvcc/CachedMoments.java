@@ -50,8 +50,8 @@ final class CachedMoments implements Moments {
             }
 
             @Override
-            public List<ByteString> rowsWithoutValue(Selection selection, boolean withLease) {
-                return store.rowReader().cachedWithoutValue(selection, withLease, store.pending());
+            public List<ByteString> rowsWithoutValue(Selection selection) {
+                return store.rowReader().cachedWithoutValue(selection, store.pending());
             }
         };
     }

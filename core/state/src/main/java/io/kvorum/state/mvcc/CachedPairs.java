@@ -69,8 +69,8 @@ final class CachedPairs implements PairSource {
     }
 
     @Override
-    public List<ByteString> rowsWithoutValue(Selection selection, boolean withLease) {
-        List<ByteString> rows = store.rowReader().cachedWithoutValue(selection, withLease, null);
+    public List<ByteString> rowsWithoutValue(Selection selection) {
+        List<ByteString> rows = store.rowReader().cachedWithoutValue(selection, null);
         return isReadable(selection) ? rows : null;
     }
 

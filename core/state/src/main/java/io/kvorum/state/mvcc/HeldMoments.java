@@ -81,9 +81,8 @@ public final class HeldMoments implements AutoCloseable {
             }
 
             @Override
-            public List<ByteString> rowsWithoutValue(Selection selection, boolean withLease) {
-                return MvccStore.present(
-                        standing(() -> store.rowReader().rowsWithoutValue(selection, withLease, null, meter)));
+            public List<ByteString> rowsWithoutValue(Selection selection) {
+                return MvccStore.present(standing(() -> store.rowReader().rowsWithoutValue(selection, null, meter)));
             }
         };
     }

@@ -46,10 +46,6 @@ public interface PairSource {
     /** The pairs in wire form, in the order of the selection. May block for the disk. */
     List<ByteString> rows(Selection selection);
 
-    /**
-     * The pairs in wire form without value (R31), from the index where it knows enough. May block for the disk.
-     *
-     * @param withLease false if the lease may be left out, which saves reading the rows of keys that have one
-     */
-    List<ByteString> rowsWithoutValue(Selection selection, boolean withLease);
+    /** The pairs in wire form without value (R31), from the index where it knows enough. May block for the disk. */
+    List<ByteString> rowsWithoutValue(Selection selection);
 }

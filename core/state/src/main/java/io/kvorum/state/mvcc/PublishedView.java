@@ -84,10 +84,8 @@ final class PublishedView implements ReadView {
     }
 
     @Override
-    public List<ByteString> rowsWithoutValue(Selection selection, boolean withLease) {
+    public List<ByteString> rowsWithoutValue(Selection selection) {
         return MvccStore.present(store.readable(
-                selection.revision(),
-                since,
-                () -> store.rowReader().rowsWithoutValue(selection, withLease, null, meter)));
+                selection.revision(), since, () -> store.rowReader().rowsWithoutValue(selection, null, meter)));
     }
 }

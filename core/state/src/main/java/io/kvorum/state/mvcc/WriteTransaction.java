@@ -95,9 +95,8 @@ public final class WriteTransaction implements ReadView {
     }
 
     @Override
-    public List<ByteString> rowsWithoutValue(Selection selection, boolean withLease) {
-        return MvccStore.present(
-                store.rowReader().rowsWithoutValue(selection, withLease, store.pending(), RowMeter.NONE));
+    public List<ByteString> rowsWithoutValue(Selection selection) {
+        return MvccStore.present(store.rowReader().rowsWithoutValue(selection, store.pending(), RowMeter.NONE));
     }
 
     /** The newest pair of a key in wire form, or null if the key does not exist. May block for the disk. */

@@ -90,8 +90,7 @@ public final class RangeQuery {
             return null;
         }
         if (!byValue) {
-            List<ByteString> rows =
-                    request.getKeysOnly() ? view.rowsWithoutValue(selection, true) : view.rows(selection);
+            List<ByteString> rows = request.getKeysOnly() ? view.rowsWithoutValue(selection) : view.rows(selection);
             return rows == null ? null : new RangeAnswer(at, rows, selection.hasMore(), selection.count());
         }
         List<ByteString> rows = ValueSort.first(view, selection, order(request), limit);

@@ -109,7 +109,7 @@ public final class RangeStream {
             meter.bytes = 0;
             Selection selection = view.first(rest, revision, Math.min(chunkRows, total - sent));
             try {
-                return needsValues ? view.rows(selection) : view.rowsWithoutValue(selection, true);
+                return needsValues ? view.rows(selection) : view.rowsWithoutValue(selection);
             } catch (ChunkFullException full) {
                 chunkRows = Math.max(1, meter.rows / 2);
             }

@@ -76,7 +76,7 @@ class ListCostTest {
         long before = fixture.storage().rowsRead();
 
         ReadView view = fixture.store().view();
-        List<ByteString> rows = view.rowsWithoutValue(view.select(from(0), revision, false, Long.MAX_VALUE), true);
+        List<ByteString> rows = view.rowsWithoutValue(view.select(from(0), revision, false, Long.MAX_VALUE));
 
         assertThat(fixture.storage().rowsRead() - before).isEqualTo(restart ? 100 : 0);
         assertThat(rows).hasSize(1_000);

@@ -148,20 +148,20 @@ public final class RowReader implements PairFields {
     }
 
     /**
-     * The pairs without value, or null if one is gone. Fetches only the rows that {@link PastPairs} cannot replace, and, if {@code withLease},
+     * The pairs without value, or null if one is gone. Fetches only the rows that {@link PastPairs} cannot replace, and
      * those of keys that may have a lease.
      */
-    public List<ByteString> rowsWithoutValue(
-            Selection selection, boolean withLease, PendingRows pending, RowMeter meter) {
+    public List<ByteString> rowsWithoutValue(Selection selection, PendingRows pending, RowMeter meter) {
         meter.expect(selection.size());
         ByteString[] rows = new ByteString[selection.size()];
-        boolean complete = visitWithoutValue(selection, withLease, pending, (row, index) -> {
+        boolean complete = visitWithoutValue(selection, true, pending, (row, index) -> {
             rows[index] = row;
             meter.add(row.size());
         });
         return complete ? List.of(rows) : null;
     }
 
+    /** @param withLease false if the lease may be left out, which saves reading the rows of keys that have one */
     private boolean visitWithoutValue(
             Selection selection, boolean withLease, PendingRows pending, ObjIntConsumer<ByteString> visitor) {
         FoundRevision found = new FoundRevision();
@@ -187,11 +187,11 @@ public final class RowReader implements PairFields {
     }
 
     /** The pairs without value, or null if one of them is neither in the index nor in the cache. */
-    public List<ByteString> cachedWithoutValue(Selection selection, boolean withLease, PendingRows pending) {
+    public List<ByteString> cachedWithoutValue(Selection selection, PendingRows pending) {
         ByteString[] rows = new ByteString[selection.size()];
         FoundRevision found = new FoundRevision();
         for (int i = 0; i < rows.length; i++) {
-            rows[i] = knownWithoutValue(selection, i, withLease, pending, found);
+            rows[i] = knownWithoutValue(selection, i, true, pending, found);
             if (rows[i] == null) {
                 return null;
             }

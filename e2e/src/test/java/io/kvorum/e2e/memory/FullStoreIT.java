@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import io.kvorum.api.etcdserverpb.CompactionRequest;
-import io.kvorum.api.etcdserverpb.RangeRequest;
 import io.kvorum.api.etcdserverpb.RangeResponse;
 import io.kvorum.e2e.GrpcClient;
 import io.kvorum.e2e.Http;
@@ -56,21 +55,21 @@ final class FullStoreIT {
         ManyKeys large = new ManyKeys("large/");
         ManyKeys cached = new ManyKeys("cached/");
         Random random = new Random(1);
-        try (ServerProcess server = start("mapdb", 128);
+        try (ServerProcess server = SmallHeaps.start(directory, "mapdb", 128);
                 GrpcClient client = new GrpcClient(server.endpoint())) {
             large.put(client, 31, ByteString.copyFrom(new byte[1_000_000]), 0);
             cached.put(client, 8_000, ByteString.copyFrom(new byte[1_000]), 0);
             SmallHeaps.fill(client, random);
-            assertThat(client.kv().range(all(large)).getKvsCount()).isEqualTo(31);
+            assertThat(client.kv().range(large.range().build()).getKvsCount()).isEqualTo(31);
 
             SmallHeaps.emptyAndWrite(client, LargeRequests.ALL);
             SmallHeaps.fill(client, random);
-            assertThat(client.kv().range(all(cached)).getKvsCount()).isEqualTo(8_000);
+            assertThat(client.kv().range(cached.range().build()).getKvsCount()).isEqualTo(8_000);
             Await.until(
                     Duration.ofMinutes(1),
                     server::log,
                     () -> server.log().contains("use a part of --client-memory-bytes"));
-            Future<RangeResponse> waiting = client.kvLater().range(all(large));
+            Future<RangeResponse> waiting = client.kvLater().range(large.range().build());
             Await.until(
                     Duration.ofMinutes(1),
                     server::log,
@@ -84,21 +83,8 @@ final class FullStoreIT {
         }
     }
 
-    private static RangeRequest all(ManyKeys keys) {
-        return RangeRequest.newBuilder()
-                .setKey(keys.from())
-                .setRangeEnd(keys.end())
-                .build();
-    }
-
-    private ServerProcess start(String storage, int heapMebibytes) {
-        return ServerProcess.in(directory, SmallHeaps.flags(storage))
-                .variable("KVORUM_JAVA_OPTS", LargeRevisionsIT.javaOptions(heapMebibytes))
-                .start();
-    }
-
     private void fillAndEmpty(String storage, ManyKeys keys) {
-        try (ServerProcess server = start(storage, HEAP_MEBIBYTES);
+        try (ServerProcess server = SmallHeaps.start(directory, storage, HEAP_MEBIBYTES);
                 GrpcClient client = new GrpcClient(server.endpoint())) {
             assertThatThrownBy(() -> keys.put(client, Integer.MAX_VALUE, ByteString.EMPTY, 0))
                     .as(server::log)

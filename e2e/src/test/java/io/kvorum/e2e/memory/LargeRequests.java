@@ -131,10 +131,7 @@ final class LargeRequests {
 
     private RangeRequest range() {
         ManyKeys keys = anyKeys();
-        RangeRequest.Builder range = RangeRequest.newBuilder()
-                .setKey(keys.from())
-                .setRangeEnd(keys.end())
-                .setKeysOnly(random.nextBoolean());
+        RangeRequest.Builder range = keys.range().setKeysOnly(random.nextBoolean());
         if (random.nextInt(3) == 0) {
             range.setSortOrder(RangeRequest.SortOrder.DESCEND).setSortTargetValue(random.nextInt(5));
         }

@@ -6,7 +6,6 @@ import com.google.protobuf.ByteString;
 import io.kvorum.api.etcdserverpb.HashKVRequest;
 import io.kvorum.api.etcdserverpb.LeaseGrantRequest;
 import io.kvorum.api.etcdserverpb.LeaseRevokeRequest;
-import io.kvorum.api.etcdserverpb.RangeRequest;
 import io.kvorum.api.etcdserverpb.WatchResponse;
 import io.kvorum.e2e.GrpcClient;
 import io.kvorum.e2e.Http;
@@ -60,12 +59,7 @@ final class LargeRevisionsIT {
 
     private static long count(GrpcClient client) {
         return client.kv()
-                .range(RangeRequest.newBuilder()
-                        .setKey(KEYS.from())
-                        .setRangeEnd(KEYS.end())
-                        .setCountOnly(true)
-                        .setSerializable(true)
-                        .build())
+                .range(KEYS.range().setCountOnly(true).setSerializable(true).build())
                 .getCount();
     }
 

@@ -34,9 +34,7 @@ final class LargeValuesIT {
     @ParameterizedTest
     @ValueSource(strings = {"mapdb", "rocksdb"})
     void theValuesAreNeverInTheHeapTogether(String storage) {
-        try (ServerProcess server = ServerProcess.in(directory, SmallHeaps.flags(storage))
-                        .variable("KVORUM_JAVA_OPTS", LargeRevisionsIT.javaOptions(HEAP_MEBIBYTES))
-                        .start();
+        try (ServerProcess server = SmallHeaps.start(directory, storage, HEAP_MEBIBYTES);
                 GrpcClient client = new GrpcClient(server.endpoint())) {
             client.lease()
                     .leaseGrant(LeaseGrantRequest.newBuilder()
@@ -75,7 +73,7 @@ final class LargeValuesIT {
 
     /** Only the rows have the keys' leases. */
     private static void list(GrpcClient client) {
-        RangeRequest.Builder all = RangeRequest.newBuilder().setKey(KEYS.from()).setRangeEnd(KEYS.end());
+        RangeRequest.Builder all = KEYS.range();
         assertThatThrownBy(() -> client.kv().range(all.build())).hasMessageContaining("exceeds the limit");
         assertThat(client.kv().range(all.setKeysOnly(true).build()).getKvsList())
                 .extracting(KeyValue::getLease)

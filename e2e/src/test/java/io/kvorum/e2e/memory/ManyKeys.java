@@ -3,6 +3,7 @@ package io.kvorum.e2e.memory;
 import com.google.common.util.concurrent.Futures;
 import com.google.protobuf.ByteString;
 import io.kvorum.api.etcdserverpb.DeleteRangeRequest;
+import io.kvorum.api.etcdserverpb.RangeRequest;
 import io.kvorum.api.etcdserverpb.TxnRequest;
 import io.kvorum.api.etcdserverpb.WatchCreateRequest;
 import io.kvorum.e2e.GrpcClient;
@@ -51,6 +52,10 @@ record ManyKeys(String prefix) {
             }
         }
         sent.forEach(Futures::getUnchecked);
+    }
+
+    RangeRequest.Builder range() {
+        return RangeRequest.newBuilder().setKey(from()).setRangeEnd(end());
     }
 
     DeleteRangeRequest.Builder deletion() {

@@ -51,9 +51,7 @@ final class RandomLargeRequestsIT {
     @CsvSource("mapdb, 128")
     void theMemberServesAndRestarts(String storage, int heapMebibytes) {
         for (int start = 0; start <= KILLS; start++) {
-            try (ServerProcess server = ServerProcess.in(directory, SmallHeaps.flags(storage))
-                            .variable("KVORUM_JAVA_OPTS", LargeRevisionsIT.javaOptions(heapMebibytes))
-                            .start();
+            try (ServerProcess server = SmallHeaps.start(directory, storage, heapMebibytes);
                     GrpcClient client = new GrpcClient(server.endpoint())) {
                 client.get("serving");
                 if (start == 0) {

@@ -9,7 +9,9 @@ import io.kvorum.api.etcdserverpb.StatusRequest;
 import io.kvorum.api.etcdserverpb.TxnRequest;
 import io.kvorum.e2e.GrpcClient;
 import io.kvorum.server.process.ChosenParts;
+import io.kvorum.server.process.ServerProcess;
 import io.kvorum.testing.Await;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -75,7 +77,13 @@ final class SmallHeaps {
         keys.put(client, 1_000);
     }
 
-    static String[] flags(String storage) {
+    static ServerProcess start(Path directory, String storage, int heapMebibytes) {
+        return ServerProcess.in(directory, flags(storage))
+                .variable("KVORUM_JAVA_OPTS", LargeRevisionsIT.javaOptions(heapMebibytes))
+                .start();
+    }
+
+    private static String[] flags(String storage) {
         List<String> flags = new ArrayList<>(List.of("--storage=" + storage, "--quota-backend-bytes=8589934592"));
         if (storage.equals("memory")) {
             flags.add("--wal=memory");

@@ -10,6 +10,7 @@ import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.library.dependencies.SlicesRuleDefinition;
@@ -19,6 +20,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** The POMs give the order of the modules: harness, workload tool, comparisons, report. These rules narrow what that order allows. */
+@ArchTag("slow")
 @AnalyzeClasses(packages = "io.kvorum.benchmarks", importOptions = ImportOption.DoNotIncludeTests.class)
 final class ModulesTest {
     @ArchTest

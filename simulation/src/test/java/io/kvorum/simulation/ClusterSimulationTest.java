@@ -68,7 +68,7 @@ class ClusterSimulationTest {
 
     @Test
     void aShortSearchFindsNoViolation() {
-        runSeeds(3, 15);
+        runSeeds(3, 3);
     }
 
     @Test

@@ -8,8 +8,10 @@ import io.kvorum.tck.client.ClientTransportContract;
 import io.kvorum.tck.client.TransportClient;
 import java.io.IOException;
 import java.net.URI;
+import org.junit.jupiter.api.Tag;
 
 // region page
+@Tag("slow")
 final class RedisContractTest extends ClientTransportContract {
     @Override
     protected ClientTransportFactory factory() {

@@ -8,8 +8,10 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.Optional;
 // region page
+import org.junit.jupiter.api.Tag;
 
 /** The log of the page keeps the rules that every log keeps. */
+@Tag("slow")
 final class SingleFileContractTest extends WriteAheadLogContract {
     @Override
     protected WalFactory factory() {

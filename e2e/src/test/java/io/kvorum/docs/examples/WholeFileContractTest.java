@@ -7,8 +7,10 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 
 /** The storage of the page keeps the rules that every storage keeps. */
+@Tag("slow")
 final class WholeFileContractTest extends StorageBackendContract {
     @Override
     protected StorageFactory factory() {

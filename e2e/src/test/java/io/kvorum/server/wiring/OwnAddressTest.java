@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
  * C25 on a machine with several addresses: each member has a certificate for its own one only, and the system would connect from
  * another.
  */
+@Tag("slow")
 final class OwnAddressTest {
     private static final TestAuthority AUTHORITY = new TestAuthority("authority");
     private static final long START_SECONDS = 90;

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("slow")
 final class RaftFuzzTest {
     @Test
     void aShortSearchReachesEverySituationAndFindsNothing() {
@@ -20,7 +21,6 @@ final class RaftFuzzTest {
         assertThat(Situation.values()).allMatch(situation -> result.coverage().of(situation.description()) > 0);
     }
 
-    @Tag("slow")
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void raftIsSafeAndRecovers(boolean preVote) {

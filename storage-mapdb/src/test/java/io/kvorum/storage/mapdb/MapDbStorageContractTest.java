@@ -17,8 +17,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 
 /** The backend keeps the contract of its port. */
+@Tag("slow")
 final class MapDbStorageContractTest extends StorageBackendContract {
     private static final int DAMAGED_BYTE_OF_PAGE = 600;
 

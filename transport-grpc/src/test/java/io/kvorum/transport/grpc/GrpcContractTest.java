@@ -4,7 +4,9 @@ import io.kvorum.spi.client.ClientTransportFactory;
 import io.kvorum.tck.client.ClientTransportContract;
 import io.kvorum.tck.client.TransportClient;
 import java.net.URI;
+import org.junit.jupiter.api.Tag;
 
+@Tag("slow")
 class GrpcContractTest extends ClientTransportContract {
     @Override
     protected ClientTransportFactory factory() {

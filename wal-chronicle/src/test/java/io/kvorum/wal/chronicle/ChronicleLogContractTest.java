@@ -7,8 +7,10 @@ import io.kvorum.wal.chronicle.record.RecordFormat;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 
 /** The log keeps the rules that every log keeps. */
+@Tag("slow")
 class ChronicleLogContractTest extends WriteAheadLogContract {
     private static final long SEGMENT_BYTES = 512 << 10;
 

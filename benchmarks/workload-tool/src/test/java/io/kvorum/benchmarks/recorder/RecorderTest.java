@@ -42,6 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 @Timeout(300)
+@Tag("slow")
 final class RecorderTest {
     private static final String VALUE = "v".repeat(1000);
 
@@ -185,7 +186,6 @@ final class RecorderTest {
     }
 
     @Test
-    @Tag("slow")
     void theCommandRecordsWithMutualTlsUntilItIsTerminated() throws Exception {
         TestAuthority authority = new TestAuthority("ca");
         IssuedCertificate issued = authority.issue("member", "127.0.0.1");

@@ -75,31 +75,5 @@
         <targetPath>io/kvorum/benchmarks/report</targetPath>
       </resource>
     </resources>
-    <plugins>
-      <!-- Records the commit for the plug-in report. The file stays empty without Git or outside a clone -->
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-antrun-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>commit</id>
-            <phase>process-resources</phase>
-            <goals>
-              <goal>run</goal>
-            </goals>
-            <configuration>
-              <target>
-                <exec executable="git" dir="${project.basedir}/../.." failifexecutionfails="false" outputproperty="commit"
-                      errorproperty="git.error" resultproperty="git.status">
-                  <arg line="--git-dir=.git describe --always --dirty --abbrev=12 --exclude=*"/>
-                </exec>
-                <property name="commit" value=""/>
-                <echo file="${project.build.outputDirectory}/io/kvorum/benchmarks/report/commit.txt" message="${commit}"/>
-              </target>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-    </plugins>
   </build>
 </project>

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kvorum.e2e.PluginJar;
 import io.kvorum.server.Kvorum;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -121,6 +122,17 @@ final class ServerProcessIT {
                     "--advertise-client-urls=" + url));
             assertThat(second.exitStatus()).isEqualTo(1);
             assertThat(second.log()).contains(url.substring(url.lastIndexOf(':') + 1));
+        }
+    }
+
+    @Test
+    void theVersionNamesTheCommitIfTheBuildKnewOne() throws IOException {
+        String commit = Files.readString(Path.of("../distribution/target/classes/META-INF/kvorum/commit.txt"));
+        assertThat(commit).matches("([0-9a-f]{12,}(-dirty)?)?");
+        try (ServerProcess server = ServerProcess.in(directory)) {
+            assertThat(server.run(List.of("--version")).exitStatus()).isZero();
+            assertThat(server.log())
+                    .containsPattern("\\(data version \\d+\\)" + (commit.isEmpty() ? "" : ", commit " + commit) + "\n");
         }
     }
 

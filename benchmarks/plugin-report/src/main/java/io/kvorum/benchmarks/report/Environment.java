@@ -16,6 +16,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The hardware and the versions that a report was made with. */
@@ -29,8 +31,8 @@ final class Environment {
         String version =
                 ProgramRun.of(List.of(launcher.toString(), "--version")).output();
         facts.put("server", version.replace("\n", "; "));
-        String commit = Environment.class.getResource("commit.txt") == null ? "" : Report.resource("commit.txt");
-        facts.put("Kvorum commit", commit.isBlank() ? "unknown" : commit);
+        Matcher commit = Pattern.compile(", commit (\\S+)").matcher(version);
+        facts.put("Kvorum commit", commit.find() ? commit.group(1) : "unknown");
         facts.put("JVM options", jvmOptions(launcher));
         facts.put("Java", System.getProperty("java.vendor") + " " + Runtime.version());
         facts.put(

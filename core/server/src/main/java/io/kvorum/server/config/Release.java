@@ -25,7 +25,8 @@ public final class Release {
 
     /** Its name, and the number that grows when it keeps more kinds of data than releases before. */
     public static String own() {
-        return "Kvorum " + version() + " (data version " + EngineRows.DATA_VERSION + ")";
+        return "Kvorum " + version() + " (data version " + EngineRows.DATA_VERSION + ")"
+                + BuildCommit.read().map(commit -> ", commit " + commit).orElse("");
     }
 
     /** Kvorum's own version, from the manifest of its jar. On the module path, the JVM reports only the module's version. */

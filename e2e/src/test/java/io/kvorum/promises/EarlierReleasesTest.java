@@ -59,6 +59,17 @@ final class EarlierReleasesTest {
                                         .isEmpty())));
     }
 
+    static Stream<Release> releasesWithToolsAndChart() {
+        return releases().dropWhile(release -> !release.equals(Release.of("3f42e434")));
+    }
+
+    @ParameterizedTest
+    @MethodSource("releasesWithToolsAndChart")
+    void theToolsFlagsAndTheChartsValuesAreStillKnown(Release release) {
+        assertThat(new ToolNames().missing(release.names("tools"))).isEmpty();
+        assertThat(new ChartNames().missing(release.names("chart-values"))).isEmpty();
+    }
+
     @ParameterizedTest
     @MethodSource("releases")
     void pathsAreStillAnswered(Release release) {

@@ -60,6 +60,10 @@ final class RecordIT {
                 new MessageNames(),
                 "commands",
                 new CommandNames(),
+                "tools",
+                new ToolNames(),
+                "chart-values",
+                new ChartNames(),
                 "routes",
                 new RouteNames(server)));
     }

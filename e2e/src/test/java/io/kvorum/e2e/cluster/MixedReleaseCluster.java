@@ -17,12 +17,13 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class MixedReleaseCluster implements AutoCloseable {
     /** The server that a member runs. */
     public enum Build {
+        OLDER_RELEASE,
         LAST_RELEASE,
         CURRENT;
 
         private Path home() {
-            if (this == LAST_RELEASE) {
-                return LastRelease.home();
+            if (this != CURRENT) {
+                return this == LAST_RELEASE ? LastRelease.home() : LastRelease.olderHome();
             }
             PackagedServer.require();
             return PackagedServer.launcher().orElseThrow().getParent().getParent();
@@ -42,9 +43,7 @@ public final class MixedReleaseCluster implements AutoCloseable {
             throws IOException {
         this.environment = environment;
         // The first call may build the startup cache, which would be much slower beside a running cluster.
-        for (Build build : Build.values()) {
-            build.home();
-        }
+        Build.CURRENT.home();
         for (int i = 0; i < builds.size(); i++) {
             homes.put("n" + (i + 1), builds.get(i).home());
         }

@@ -3,24 +3,15 @@ package io.kvorum.server.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
-import io.kvorum.testing.ChildProcess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.List;
 
 /**
  * The server of the last release, which {@code .ci/last-release} builds from Git history. A test that uses it is skipped unless
  * {@code -Dkvorum.lastRelease=DIRECTORY} is set. For clusters, see {@link io.kvorum.e2e.cluster.MixedReleaseCluster}.
  */
 public final class LastRelease {
-    private static final String PROPERTY = "kvorum.lastRelease";
-    private static final Duration PREPARE_TIMEOUT = Duration.ofMinutes(5);
-
-    private static boolean prepared;
-
     private LastRelease() {}
 
     /** Like {@link ServerProcess#in}, with the default plug-ins. The process is not started yet. */
@@ -42,22 +33,30 @@ public final class LastRelease {
         }
     }
 
-    /** Returns the directory of the unpacked server. Skips the calling test if there is none. */
-    public static synchronized Path home() {
-        String directory = System.getProperty(PROPERTY, "");
+    /**
+     * Returns the directory of the unpacked server. Skips the calling test if there is none. It has no startup cache, which would cost
+     * more than it saves in a dozen starts.
+     */
+    public static Path home() {
+        return homeIn("kvorum.lastRelease");
+    }
+
+    /** The same for the release 8c42c893, whose members do not report their services. */
+    public static Path olderHome() {
+        return homeIn("kvorum.olderRelease");
+    }
+
+    private static Path homeIn(String property) {
+        String directory = System.getProperty(property, "");
         assumeFalse(
                 directory.isEmpty(),
-                "the last release is not built; pass -D" + PROPERTY + "=$(.ci/last-release FOLDER)");
+                "the release is not built; pass -D" + property + "=$(.ci/last-release FOLDER [COMMIT])");
         Path home = Path.of(directory);
         assertThat(home.resolve("bin/kvorum"))
-                .as("the launcher in -D" + PROPERTY)
+                .as("the launcher in -D" + property)
                 .isExecutable();
         home = realPath(home);
-        assertThat(home).as("-D" + PROPERTY + " must not name this build").isNotEqualTo(realPath(PackagedServer.HOME));
-        if (!prepared && Boolean.getBoolean("kvorum.e2e.prepare")) {
-            prepared = true;
-            prepare(home);
-        }
+        assertThat(home).as("-D" + property + " must not name this build").isNotEqualTo(realPath(PackagedServer.HOME));
         return home;
     }
 
@@ -70,22 +69,6 @@ public final class LastRelease {
                 .flatMap(process -> process.info().commandLine())
                 .orElse("");
         assertThat(command).as("the command line of process %d", pid).contains("-Dkvorum.home=" + realPath(home) + " ");
-    }
-
-    /** Builds the startup cache, which stays in {@code home} for later runs. */
-    private static void prepare(Path home) {
-        try {
-            Path log = Files.createTempFile("last-release-", ".log");
-            List<String> command = List.of(home.resolve("bin/kvorum").toString(), "prepare");
-            try (ChildProcess process = ChildProcess.start(command, home, log, PackagedServer.variables())) {
-                assertThat(process.endsWithin(PREPARE_TIMEOUT)).as(process::log).isTrue();
-                assertThat(process.exitStatus()).as(process::log).isZero();
-            } finally {
-                Files.delete(log);
-            }
-        } catch (IOException failure) {
-            throw new UncheckedIOException(failure);
-        }
     }
 
     private static Path realPath(Path path) {

@@ -5,10 +5,12 @@ import io.kvorum.e2e.KillIT;
 import io.kvorum.e2e.TlsIT;
 import io.kvorum.e2e.cluster.DiskTroubleIT;
 import io.kvorum.e2e.cluster.FailuresIT;
+import io.kvorum.e2e.cluster.FullDiskClusterIT;
 import io.kvorum.e2e.cluster.SlowSyncsIT;
 import io.kvorum.server.process.MachineKindIT;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 /** Clients, TLS and faults with the shared thread layout, and without native networking. */
 @Variant({"kvorum.testing.machine=small", "kvorum.failures.long=false"})
@@ -25,8 +27,16 @@ final class SmallMachineIT {
     final class Tls extends TlsIT {}
 
     @Nested
-    @Tag("deep")
     final class Kill extends KillIT {}
+
+    @Nested
+    final class FullDisk extends FullDiskClusterIT {
+        /** The inherited tests are all in the deep tier. */
+        @Test
+        void aFollowerWithoutRoomForItsDataWaits() {
+            aMemberWithoutRoomForItsDataWaits(false);
+        }
+    }
 
     @Nested
     @Tag("deep")

@@ -85,14 +85,7 @@ public class DiskTroubleIT {
     }
 
     @ParameterizedTest(name = "{0} disk, leader: {1}")
-    @CsvSource({
-        "log, true, log",
-        "log, false, log",
-        "file log, true, log",
-        "file log, false, log",
-        "storage, true, storage",
-        "storage, false, storage"
-    })
+    @CsvSource({"log, true, log", "file log, false, log", "storage, true, storage"})
     void aDiskHangs(String which, boolean leads, String owner) throws IOException {
         SmallDisk disk = prepare(which, leads);
         disk.freezeBetweenWrites(victim.process().pid());
@@ -109,8 +102,15 @@ public class DiskTroubleIT {
         awaitRecovery();
     }
 
+    @Tag("deep")
     @ParameterizedTest(name = "{0} disk, leader: {1}")
-    @CsvSource({"log, false, 0", "storage, true, 0"})
+    @CsvSource({"log, false, log", "file log, true, log", "storage, false, storage"})
+    void aDiskHangsInTheOtherRole(String which, boolean leads, String owner) throws IOException {
+        aDiskHangs(which, leads, owner);
+    }
+
+    @ParameterizedTest(name = "{0} disk, leader: {1}")
+    @CsvSource({"log, true, 0", "storage, true, 0"})
     void aDiskIsFull(String which, boolean leads, int furtherPuts) {
         SmallDisk disk = prepare(which, leads);
         try {
@@ -130,7 +130,7 @@ public class DiskTroubleIT {
 
     @Tag("deep")
     @ParameterizedTest(name = "{0} disk, leader: {1}")
-    @CsvSource({"log, true, 0", "storage, false, 600"})
+    @CsvSource({"log, false, 0", "storage, false, 600"})
     void aDiskIsFullInTheOtherRole(String which, boolean leads, int furtherPuts) {
         aDiskIsFull(which, leads, furtherPuts);
     }

@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * nothing is lost. The file systems that get full are in memory; without the right to mount them all is skipped.
  */
 @TestInstance(Lifecycle.PER_CLASS)
-final class FullDiskClusterIT {
+public class FullDiskClusterIT {
     private static final Duration LIMIT = Duration.ofSeconds(90);
     /** More than all large puts of all tests take, so that a disk is full only when a test fills it. */
     private static final int DISK_MEBIBYTES = 1024;
@@ -146,8 +146,9 @@ final class FullDiskClusterIT {
     }
 
     @ParameterizedTest
+    @Tag("deep")
     @ValueSource(booleans = {true, false})
-    void aMemberWithoutRoomForItsDataWaits(boolean leads) {
+    protected void aMemberWithoutRoomForItsDataWaits(boolean leads) {
         TestMember full = withSmallData();
         cluster.transferLeadership(leads ? full : cluster.member(3));
         long pid = full.process().pid();

@@ -20,7 +20,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The queue's reaper runs while only some real servers have the queue. {@code ResponsibilityTest} covers all orders in simulated time. */
-@Tag("deep")
 final class QueueRolloutIT {
     @TempDir
     Path directory;
@@ -35,6 +34,20 @@ final class QueueRolloutIT {
     }
 
     @Test
+    void svc17_theReaperRunsOnTheOnlyFollowerThatHasTheQueue() {
+        try (TestCluster cluster = Clusters.start(directory, 3)) {
+            TestMember follower = cluster.member(3);
+            cluster.transferLeadership(cluster.member(1));
+            follower.stop();
+            launch(follower, true);
+
+            awaitReaper(cluster, List.of(follower));
+            assertThat(follower.leads()).isFalse();
+        }
+    }
+
+    @Test
+    @Tag("deep")
     void svc17_theReaperRunsWhileAnyMemberHasTheQueue() {
         try (TestCluster cluster = Clusters.start(directory, 3, "--warm-up=0s", Clusters.FAST_ELECTIONS)) {
             List<TestMember> with = new ArrayList<>();
@@ -58,9 +71,10 @@ final class QueueRolloutIT {
     }
 
     @Test
-    void svc17_aMemberWarnsWhileTheLastReleaseLeads() throws IOException {
+    @Tag("deep")
+    void svc17_aMemberWarnsWhileAnOlderReleaseLeads() throws IOException {
         try (MixedReleaseCluster mixed =
-                MixedReleaseCluster.start(directory, Build.LAST_RELEASE, Build.CURRENT, Build.CURRENT)) {
+                MixedReleaseCluster.start(directory, Build.OLDER_RELEASE, Build.CURRENT, Build.CURRENT)) {
             TestCluster cluster = mixed.cluster();
             TestMember upgraded = cluster.member(3);
             cluster.transferLeadership(cluster.member(1));

@@ -50,15 +50,27 @@ final class RandomLargeRequestsIT {
     @ParameterizedTest(name = "{0} with {1} MiB")
     @CsvSource("mapdb, 128")
     void theMemberServesAndRestarts(String storage, int heapMebibytes) {
-        for (int start = 0; start <= KILLS; start++) {
+        serveAndRestart(storage, heapMebibytes, KILLS, LOAD_SECONDS_MIN);
+    }
+
+    /** Caches, buffers and the state need minutes of load to reach their limits at the same time. */
+    @Tag("deep")
+    @Test
+    void theSmallestHeapHoldsUnderALongLoad() {
+        serveAndRestart("mapdb", 128, 3, 50);
+    }
+
+    private void serveAndRestart(String storage, int heapMebibytes, int kills, int loadSecondsMin) {
+        for (int start = 0; start <= kills; start++) {
             try (ServerProcess server = SmallHeaps.start(directory, storage, heapMebibytes);
                     GrpcClient client = new GrpcClient(server.endpoint())) {
                 client.get("serving");
                 if (start == 0) {
                     SmallHeaps.fill(client, random);
                 }
-                if (start < KILLS) {
-                    boolean survived = loadAndKill(List.of(server.endpoint()), server::isAlive, server::kill);
+                if (start < kills) {
+                    boolean survived =
+                            loadAndKill(List.of(server.endpoint()), loadSecondsMin, server::isAlive, server::kill);
                     assertThat(survived).as(server::log).isTrue();
                 } else {
                     SmallHeaps.emptyAndWrite(client, LargeRequests.ALL);
@@ -91,6 +103,7 @@ final class RandomLargeRequestsIT {
                 TestMember victim = current.get(kill % 2);
                 boolean survived = loadAndKill(
                         current.stream().map(TestMember::endpoint).toList(),
+                        LOAD_SECONDS_MIN,
                         () -> members.stream().allMatch(TestMember::isRunning),
                         victim::kill);
                 members.forEach(member -> assertThat(member.log()).doesNotContain(OUT_OF_MEMORY));
@@ -126,7 +139,7 @@ final class RandomLargeRequestsIT {
     }
 
     /** Returns whether the members were alive until the kill. */
-    private boolean loadAndKill(List<String> endpoints, BooleanSupplier alive, Runnable kill) {
+    private boolean loadAndKill(List<String> endpoints, int secondsMin, BooleanSupplier alive, Runnable kill) {
         AtomicBoolean running = new AtomicBoolean(true);
         List<CompletableFuture<Void>> clients = IntStream.range(0, CLIENTS)
                 .mapToObj(number -> new LargeRequests(endpoints.get(number % endpoints.size()), random.nextLong()))
@@ -135,8 +148,7 @@ final class RandomLargeRequestsIT {
                         task -> new Thread(task).start()))
                 .toList();
         Await.holdsWithin(
-                Duration.ofSeconds(LOAD_SECONDS_MIN + random.nextInt(2 * LOAD_SECONDS_MIN + 1)),
-                () -> !alive.getAsBoolean());
+                Duration.ofSeconds(secondsMin + random.nextInt(2 * secondsMin + 1)), () -> !alive.getAsBoolean());
         // A full store refuses most puts, until a deletion and a compaction have happened to make room.
         Await.holdsWithin(
                 TIMEOUT,

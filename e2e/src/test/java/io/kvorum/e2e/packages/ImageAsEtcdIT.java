@@ -21,7 +21,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Clusters whose pods were written for etcd's image. */
 @OnRequest
-@Tag("deep")
 final class ImageAsEtcdIT {
     private static final String ETCDCTL = "/usr/local/bin/etcdctl";
     private static final String DATA = "/var/lib/etcd";
@@ -105,6 +104,7 @@ final class ImageAsEtcdIT {
     }
 
     @Test
+    @Tag("deep")
     void threeMembersRunTheStaticPodsThatKubeadmGenerates() throws IOException {
         List<Container> nodes = List.of(container("node0"), container("node1"), container("node2"));
         String cluster = IntStream.range(0, nodes.size())

@@ -25,9 +25,10 @@ final class CallCostIT {
 
     private record Call(String name, long bytecodesMax, Runnable make) {}
 
+    /** The default transport takes four times as many steps, so only its put is counted here. */
     @ParameterizedTest
-    @CsvSource("grpc-direct, 40000, 45000")
-    void callsTakeAShortWay(String transport, long unaryMax, long watchedMax) throws Exception {
+    @CsvSource({"grpc-direct, 40000, 45000, 3", "grpc, 150000, 200000, 1"})
+    void callsTakeAShortWay(String transport, long unaryMax, long watchedMax, int countedCalls) throws Exception {
         int port = ServerProcess.freePort();
         try (ServerProcess server = ServerProcess.in(directory, "--client-transports=" + transport + ",http")
                         .variable("KVORUM_JAVA_OPTS", BytecodeCounter.option(port))
@@ -49,7 +50,7 @@ final class CallCostIT {
             }
 
             try (BytecodeCounter counter = new BytecodeCounter(port, "kvorum-client")) {
-                for (Call call : calls) {
+                for (Call call : calls.subList(0, countedCalls)) {
                     assertThat(median(counter, call)).as(call.name()).isBetween(1_000L, call.bytecodesMax());
                 }
             }
@@ -60,7 +61,7 @@ final class CallCostIT {
     @Tag("deep")
     @CsvSource("grpc, 150000, 200000")
     void callsThroughGrpcJavaStayWithinTheirBounds(String transport, long unaryMax, long watchedMax) throws Exception {
-        callsTakeAShortWay(transport, unaryMax, watchedMax);
+        callsTakeAShortWay(transport, unaryMax, watchedMax, 3);
     }
 
     /** Now and then a timer or a ping falls into a sample. */

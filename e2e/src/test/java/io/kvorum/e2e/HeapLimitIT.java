@@ -66,6 +66,7 @@ final class HeapLimitIT {
     }
 
     @Test
+    @Tag("deep")
     void aLeaseWithAllKeysCanBeRevoked() {
         try (ServerProcess server = start();
                 GrpcClient client = new GrpcClient(server.endpoint())) {

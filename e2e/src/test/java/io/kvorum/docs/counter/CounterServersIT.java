@@ -24,10 +24,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The example runs in real servers, loaded from a jar. */
+@Tag("deep")
 final class CounterServersIT {
     private static final int CLIENTS_PER_MEMBER = 4;
     private static final int KILLS = Integer.getInteger("kvorum.counter.kills", 2);

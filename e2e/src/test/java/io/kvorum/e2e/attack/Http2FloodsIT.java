@@ -24,7 +24,7 @@ public class Http2FloodsIT {
     private static final int FRAMES = 300_000;
 
     private static final byte[] CANCEL = {0, 0, 0, 8};
-    private static final int CONNECTIONS = 4;
+    private static final int CONNECTIONS = Integer.getInteger("kvorum.flood.connections", 4);
     private static final long HANG_UP_SECONDS = 90;
 
     @TempDir

@@ -185,6 +185,7 @@ public class FailuresIT {
             named = "kvorum.testing.consensus",
             matches = "journal",
             disabledReason = "a leader that reaches the database stays the leader")
+    @Tag("deep")
     void s165_partitionOfTheLeader() {
         TestMember leader = cluster.leader();
         long before = cluster.droppedChunks();
@@ -217,6 +218,7 @@ public class FailuresIT {
 
     /** After the kill, a majority exists only if the promoted member votes. It must then lead, too, without a restart. */
     @Test
+    @Tag("deep")
     void aPromotedLearnerReplacesAMemberAndTakesOverFromAKilledLeader() {
         TestMember replaced = cluster.follower();
         long replacedId = replaced.awaitStatus().getHeader().getMemberId();

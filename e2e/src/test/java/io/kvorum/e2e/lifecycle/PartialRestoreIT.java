@@ -32,6 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Restores with the cluster's own flags and token, so that the IDs match. {@code RestoreSimulationTest} has all the orders. */
+@Tag("deep")
 final class PartialRestoreIT {
     private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(60);
     private static final String[] AUTOMATIC = {
@@ -42,7 +43,6 @@ final class PartialRestoreIT {
     Path directory;
 
     @Test
-    @Tag("deep")
     void aMemberRestoredAloneIsRefusedAndBothWaysOutWork() throws IOException {
         try (TestCluster cluster = Clusters.start(directory, 3, Clusters.FAST_ELECTIONS)) {
             TestMember third = cluster.member(3);
@@ -77,7 +77,6 @@ final class PartialRestoreIT {
     }
 
     @Test
-    @Tag("deep")
     void membersOfTheLastReleaseAreToldApartByTheirHistory() throws IOException {
         try (MixedReleaseCluster mixed = MixedReleaseCluster.start(directory, LAST_RELEASE, LAST_RELEASE, CURRENT)) {
             TestCluster cluster = mixed.cluster();

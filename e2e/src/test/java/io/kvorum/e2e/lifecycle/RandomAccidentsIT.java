@@ -16,6 +16,7 @@ import org.slf4j.LoggerFactory;
  * every acknowledged write. {@code kvorum.accidents.sequences} sets their number for each kind of cluster, and
  * {@code kvorum.accidents.seed} chooses them.
  */
+@Tag("deep")
 final class RandomAccidentsIT {
 
     private static final Logger LOG = LoggerFactory.getLogger(RandomAccidentsIT.class);
@@ -26,7 +27,6 @@ final class RandomAccidentsIT {
     }
 
     @Test
-    @Tag("deep")
     void everySequenceEndsWithOneClusterOfOneFounder(@TempDir Path directory) {
         runSequences(1, directory);
     }

@@ -1,38 +1,40 @@
 """Starts test JVMs as Surefire and Failsafe would. Their class paths and options come from the POMs of an installed build."""
 
 import os
+import re
 import shlex
 import subprocess
-from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 from xml.etree import ElementTree
 
 from catalog import ROOT, TestClass, fail_if
 
-CORES = len(os.sched_getaffinity(0))
 EVERY_TEST = "any() | none()"
+FOLDER = ROOT / "target/runner"
+POMS = FOLDER / "poms.xml"
+LISTING = FOLDER / "tests.tsv"
+
+
+def describe(data):
+    """Saves the effective POMs and the class paths. data is the folder in which the end-to-end tests keep their servers' data."""
+    FOLDER.mkdir(parents=True, exist_ok=True)
+    subprocess.run(
+        ["mvn", "-B", "-ntp", "-q", "help:effective-pom", f"-Doutput={POMS}", "-Dkvorum.e2e.prepare=true", f"-Dkvorum.e2e.tmpdir={data}"]
+        + [f"-Dsettings.localRepository={Path.home() / '.m2/repository'}"]
+        + ["dependency:build-classpath", "-Dmdep.outputFile=target/test.classpath", "-Dmdep.includeScope=test"],
+        cwd=ROOT,
+        check=True,
+    )
 
 
 class Build:
-    def __init__(self, data):
-        """data is the folder in which the end-to-end tests keep their servers' data."""
-        self.folder = ROOT / "target/runner"
-        self.folder.mkdir(parents=True, exist_ok=True)
-        poms = self.folder / "poms.xml"
-        subprocess.run(
-            ["mvn", "-B", "-ntp", "-q", "help:effective-pom", f"-Doutput={poms}", "-Dkvorum.e2e.prepare=true", f"-Dkvorum.e2e.tmpdir={data}"]
-            + [f"-Dsettings.localRepository={Path.home() / '.m2/repository'}"]
-            + ["dependency:build-classpath", "-Dmdep.outputFile=target/test.classpath", "-Dmdep.includeScope=test"],
-            cwd=ROOT,
-            check=True,
-        )
+    def __init__(self):
         self.builds = {
             Path(build.findtext("{*}directory")).parent.relative_to(ROOT).as_posix(): build
-            for build in ElementTree.parse(poms).iterfind("{*}project/{*}build")
+            for build in ElementTree.parse(POMS).iterfind("{*}project/{*}build")
         }
-        self.launcher = next(jar for jar in self.libraries("testkit/tck") if "/junit-platform-launcher/" in jar)
-        javac = [Path(os.environ["JAVA_HOME"], "bin/javac"), "-proc:none", "-cp", ":".join(self.libraries("testkit/tck"))]
-        subprocess.run([*javac, "-d", self.folder, ROOT / ".ci/runner/TestLauncher.java"], check=True)
+        self.junit = [jar for jar in self.libraries("testkit/tck") if re.search("/org/(junit|opentest4j|apiguardian)/|/net/jqwik/", jar)]
+        self.launcher = next(jar for jar in self.junit if "/junit-platform-launcher/" in jar)
 
     def libraries(self, module):
         return (ROOT / module / "target/test.classpath").read_text().strip().split(":")
@@ -54,37 +56,43 @@ class Build:
         quick = self.configuration(test).findtext("{*}groups")
         return {"quick": quick, "gate": f"!({quick}) & !deep", "deep": "deep"}
 
-    def java(self, test, home, options):
-        target = ROOT / test.module / "target"
-        path = [target / "test-classes", target / "classes", *self.libraries(test.module), self.launcher, self.folder]
-        properties = {"basedir": target.parent, **self.entries(test, "systemPropertyVariables")}
+    def class_path(self, module):
+        target = ROOT / module / "target"
+        return ":".join(dict.fromkeys(map(str, [target / "test-classes", target / "classes", *self.libraries(module), self.launcher, FOLDER])))
+
+    def command(self, tests, tags, home, options, results):
+        """Runs classes of one module and one Maven plug-in, one after the other."""
+        test = tests[0]
+        properties = {"basedir": ROOT / test.module, **self.entries(test, "systemPropertyVariables")}
         return [
             Path(home, "bin/java"),
             "-ea",
             *shlex.split(self.configuration(test).findtext("{*}argLine")),
             *(f"-D{name}={value}" for name, value in properties.items()),
             *options,
-            *("-cp", ":".join(dict.fromkeys(map(str, path))), "runner.TestLauncher"),
+            *("-cp", self.class_path(test.module), "runner.TestLauncher", "run", results, ",".join(test.name for test in tests), tags),
+            *self.entries(test, "properties")["configurationParameters"].split(),
         ]
 
-    def command(self, test, tags, home, options, results):
-        parameters = self.entries(test, "properties")["configurationParameters"].split()
-        return [*self.java(test, home, options), "run", results, test.name, tags, *parameters]
+    def discover(self, modules):
+        """Compiles the launcher, and lists the tests of these modules for tiers()."""
+        rows = []
+        for module in sorted(modules):
+            expressions = {tags for suffix in ("Test", "IT") for tags in self.tier_tags(TestClass(module, suffix)).values()}
+            rows.append("\t".join([module, self.class_path(module), *expressions]) + "\n")
+        (FOLDER / "modules.tsv").write_text("".join(rows))
+        programs, path = Path(os.environ["JAVA_HOME"], "bin"), ":".join([*self.junit, str(FOLDER)])
+        subprocess.run([programs / "javac", "-proc:none", "-cp", path, "-d", FOLDER, ROOT / ".ci/runner/TestLauncher.java"], check=True)
+        java = [programs / "java", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Djqwik.database=", "-cp", path, "runner.TestLauncher"]
+        process = subprocess.run(
+            [*java, "list", LISTING, FOLDER / "modules.tsv"], cwd=FOLDER, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, timeout=900
+        )
+        fail_if([f"cannot list the tests:\n{process.stdout}"] if process.returncode else [])
 
-    def tiers(self, modules):
-        """Maps each top-level class in these modules that has tests, whatever its name, to the tiers of its tests."""
-        with ThreadPoolExecutor(CORES) as pool:
-            return {test: tiers for found in pool.map(self.discover, sorted(modules)) for test, tiers in found.items()}
-
-    def discover(self, module):
-        unit, integration = TestClass(module, "Test"), TestClass(module, "IT")
-        listing = ROOT / module / "target/tests.tsv"
-        expressions = {*self.tier_tags(unit).values(), *self.tier_tags(integration).values()}
-        command = [*self.java(unit, os.environ["JAVA_HOME"], []), "list", listing, listing.with_name("test-classes"), *expressions]
-        process = subprocess.run(command, cwd=ROOT / module, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, timeout=600)
-        fail_if([f"cannot list the tests of {module}:\n{process.stdout}"] if process.returncode else [])
+    def tiers(self):
+        """Maps each top-level class that has tests, whatever its name, to the tiers of its tests."""
         found = {}
-        for name, matched in (line.split("\t") for line in listing.read_text().splitlines()):
+        for module, name, matched in (line.split("\t") for line in LISTING.read_text().splitlines()):
             if "$" not in name:
                 test = TestClass(module, name)
                 found.setdefault(test, set()).update(tier for tier, tags in self.tier_tags(test).items() if tags == matched)

@@ -8,7 +8,8 @@ from typing import NamedTuple
 
 ROOT = Path(__file__).resolve().parents[2]
 SOURCES = "src/test/java"
-SUITES = ConfigParser(defaults={"tests": "", "repeats": "", "programs": "", "java": "17", "short": "", "long": ""})
+KEYS = ("tests", "last", "c2", "repeats", "programs", "deep-programs", "short", "long")
+SUITES = ConfigParser(defaults={**dict.fromkeys(KEYS, ""), "java": "17"})
 SUITES.read(ROOT / ".ci/suites.ini", encoding="utf-8-sig")
 
 
@@ -28,6 +29,8 @@ class TestClass(NamedTuple):
 
 class Suite(NamedTuple):
     tests: list
+    last: list
+    c2: list
     repeats: list
 
 
@@ -51,9 +54,10 @@ def suites():
     unassigned = list(classes)
     found, problems = {}, []
     for name in SUITES.sections():
-        suite = found[name] = Suite([], [])
+        suite = found[name] = Suite([], [], [], [])
         problems += [f"the suite {name} has the unknown key {key}" for key in SUITES[name] if key not in SUITES.defaults()]
-        for key, members, candidates in (("tests", suite.tests, unassigned), ("repeats", suite.repeats, list(classes))):
+        for key, members in suite._asdict().items():
+            candidates = unassigned if key == "tests" else list(classes if key == "repeats" else suite.tests)
             for pattern in SUITES[name][key].split():
                 matches = [test for test in candidates if fnmatchcase(test.label, pattern)]
                 if not matches:

@@ -31,7 +31,15 @@ class Result(NamedTuple):
 
 
 def from_launcher(file):
-    return [Result(*line.split("\t")) for line in file.read_text().split("\n")[:-1]] if file.exists() else []
+    """Yields the results, the seconds and the CPU seconds of each class that has finished, in order."""
+    results = []
+    for line in file.read_text().split("\n")[:-1] if file.exists() else []:
+        result = Result(*line.split("\t"))
+        if result.outcome == "finished":
+            yield results, float(result.seconds), float(result.name)
+            results = []
+        else:
+            results.append(result)
 
 
 def from_maven(test):

@@ -8,7 +8,7 @@ from contextlib import suppress
 from pathlib import Path
 from typing import Callable, NamedTuple
 
-from build import CORES
+CORES = len(os.sched_getaffinity(0))
 
 # Many classes mostly wait for servers, so more of them run while a core is idle. Each slot has its own range of ports.
 MOST = min(3 * CORES, 10)
@@ -19,13 +19,12 @@ JOB_LIMIT_SECONDS = 3600
 
 
 class Job(NamedTuple):
-    name: str
     # Takes the job's slot, from 0, and returns its command.
     command: Callable
     directory: Path
     variables: dict
     log: Path
-    # Takes the exit status, the seconds and the CPU seconds, including those of child processes.
+    # Takes the exit status, or None if time ran out.
     finished: Callable
 
 
@@ -67,7 +66,7 @@ def start(job, slot):
 
 
 def run(jobs, start_within, finish_within):
-    """Runs the jobs in order, and returns those that did not start or finish within these seconds."""
+    """Runs the jobs in order. Starts none after the first number of seconds, and kills all after the second."""
     waiting, slots, idle, begun = list(jobs), {}, IdleCores(), time.monotonic()
     try:
         while (elapsed := time.monotonic() - begun) < finish_within and (slots or waiting and elapsed < start_within):
@@ -77,15 +76,14 @@ def run(jobs, start_within, finish_within):
                 slots[slot] = start(waiting.pop(0), slot)
             time.sleep(0.05)
             for slot, running in list(slots.items()):
-                seconds = time.monotonic() - running.started
-                pid, status, usage = os.wait4(running.process.pid, os.WNOHANG)
-                if pid or seconds > JOB_LIMIT_SECONDS:
+                status = running.process.poll()
+                if status is not None or time.monotonic() - running.started > JOB_LIMIT_SECONDS:
                     running.kill()
-                if pid:
-                    running.process.returncode = os.waitstatus_to_exitcode(status)
+                if status is not None:
                     del slots[slot]
-                    running.job.finished(running.process.returncode, seconds, usage.ru_utime + usage.ru_stime)
-        return [running.job for running in slots.values()] + waiting
+                    running.job.finished(status)
     finally:
         for running in slots.values():
             running.kill()
+    for running in slots.values():
+        running.job.finished(None)

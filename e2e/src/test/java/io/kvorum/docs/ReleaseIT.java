@@ -23,11 +23,13 @@ final class ReleaseIT {
     private static final String VERSION = "9.8.7";
     private static final int BUILD_SECONDS = 1_800;
 
-    /** Without its indexes, Javadoc still reads and documents every module, but writes far fewer pages. */
-    private static final String MAVEN_OPTIONS =
-            Boolean.parseBoolean(System.getProperty("kvorum.release.javadocIndexes", "true"))
-                    ? ""
-                    : " -Duse=false -Dnoindex=true -Dnotree=true";
+    /**
+     * The short form packages the classes that this build has compiled. Without its indexes, Javadoc still reads and documents every
+     * module, but writes far fewer pages.
+     */
+    private static final boolean SHORT = Boolean.getBoolean("kvorum.release.short");
+
+    private static final String SHORT_OPTIONS = "-Dmaven.main.skip=true -Duse=false -Dnoindex=true -Dnotree=true";
 
     @TempDir
     static Path directory;
@@ -41,13 +43,15 @@ final class ReleaseIT {
         Programs.require("git");
         // The script builds the last commit, which the tree under test may not have.
         shell().variable("TREE", Page.ROOT.toAbsolutePath().toString())
+                .variable("OPTIONS", SHORT ? SHORT_OPTIONS : "")
                 .timeoutSeconds(BUILD_SECONDS)
                 .succeed("""
                     git init --quiet clone
                     git --git-dir=clone/.git --work-tree="$TREE" add --all
+                    [ -z "$OPTIONS" ] || git --git-dir=clone/.git --work-tree="$TREE" add --force ':(glob)**/target/classes/**/*.class'
                     git -C clone -c user.name=test -c user.email=test@example.com -c commit.gpgSign=false commit --quiet --message=tree
                     git -C clone reset --quiet --hard
-                    clone/.ci/release\s""" + VERSION + MAVEN_OPTIONS);
+                    clone/.ci/release\s""" + VERSION + " $OPTIONS");
         release = directory.resolve("clone/target/release/" + VERSION);
         build = new SeparateBuild(directory, release.resolve("maven"));
     }

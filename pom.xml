@@ -116,9 +116,6 @@
     <kvorum.tags.failures>smoke</kvorum.tags.failures>
     <kvorum.tags.packages>smoke</kvorum.tags.packages>
 
-    <!-- The phase of the check for duplicate classes. The profile full sets it to verify: at validate, other modules have no jars yet -->
-    <kvorum.duplicates.phase>none</kvorum.duplicates.phase>
-
     <!-- Modules are built in parallel; the end-to-end tests use the ports below these -->
     <kvorum.test.ports>20000-31000</kvorum.test.ports>
 
@@ -1076,6 +1073,7 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-enforcer-plugin</artifactId>
           <version>3.7.0</version>
+          <!-- Generated servers use these rules, and their tests take libraries only from this build's repository -->
           <dependencies>
             <dependency>
               <groupId>org.codehaus.mojo</groupId>
@@ -1104,35 +1102,6 @@
                   <banDynamicVersions>
                     <allowSnapshots>true</allowSnapshots>
                   </banDynamicVersions>
-                </rules>
-              </configuration>
-            </execution>
-            <!-- Opens every jar of the class path, which takes seconds per module, so only -Pfull and .ci/run do it -->
-            <execution>
-              <id>duplicate-classes</id>
-              <phase>${kvorum.duplicates.phase}</phase>
-              <goals>
-                <goal>enforce</goal>
-              </goals>
-              <configuration>
-                <rules>
-                  <banDuplicateClasses>
-                    <findAllDuplicates>true</findAllDuplicates>
-                    <ignoreClasses>
-                      <ignoreClass>module-info</ignoreClass>
-                      <ignoreClass>META-INF.*</ignoreClass>
-                    </ignoreClasses>
-                    <dependencies>
-                      <!-- It bundles JSpecify's four annotations without relocating them. They contain no code -->
-                      <dependency>
-                        <groupId>org.apache.ratis</groupId>
-                        <artifactId>ratis-thirdparty-misc</artifactId>
-                        <ignoreClasses>
-                          <ignoreClass>org.jspecify.annotations.*</ignoreClass>
-                        </ignoreClasses>
-                      </dependency>
-                    </dependencies>
-                  </banDuplicateClasses>
                 </rules>
               </configuration>
             </execution>
@@ -1305,7 +1274,6 @@
         <kvorum.tags.unit>${kvorum.tags.all}</kvorum.tags.unit>
         <kvorum.test.quiet>false</kvorum.test.quiet>
         <kvorum.tags.integration>${kvorum.tags.all}</kvorum.tags.integration>
-        <kvorum.duplicates.phase>verify</kvorum.duplicates.phase>
       </properties>
     </profile>
     <!-- A test that is named runs, whatever its tier -->

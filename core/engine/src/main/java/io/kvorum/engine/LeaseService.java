@@ -13,8 +13,10 @@ import io.kvorum.api.etcdserverpb.LeaseLeasesResponse;
 import io.kvorum.api.etcdserverpb.LeaseRevokeRequest;
 import io.kvorum.api.etcdserverpb.LeaseTimeToLiveRequest;
 import io.kvorum.api.etcdserverpb.LeaseTimeToLiveResponse;
+import io.kvorum.api.rpc.Need;
 import io.kvorum.engine.admission.Proposals;
 import io.kvorum.engine.auth.Callers;
+import io.kvorum.engine.call.Identification;
 import io.kvorum.engine.call.Refusals;
 import io.kvorum.engine.call.Routes;
 import io.kvorum.engine.lease.LeaseReads;
@@ -77,7 +79,8 @@ record LeaseService(
     /** For each renewal, as a stream may live longer than its caller's rights (R226). */
     private void requireWrite(RequestContext context, long lease) {
         if (callers.areAsked()) {
-            callers.rightsOf(callers.identify(context)).requireWriteOfEach(table.keysOf(lease));
+            callers.rightsOf(Identification.require(callers, context, Need.KEYS))
+                    .requireWriteOfEach(table.keysOf(lease));
         }
     }
 

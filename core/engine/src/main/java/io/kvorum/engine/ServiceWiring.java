@@ -15,6 +15,7 @@ import io.kvorum.engine.auth.Logins;
 import io.kvorum.engine.auth.Passwords;
 import io.kvorum.engine.backup.Backups;
 import io.kvorum.engine.call.Calls;
+import io.kvorum.engine.call.DenialReports;
 import io.kvorum.engine.call.GoClientFailover;
 import io.kvorum.engine.call.Identification;
 import io.kvorum.engine.call.MemberCondition;
@@ -89,8 +90,13 @@ record ServiceWiring(
         lease().addTo(data);
         // An invalid token is reported per watcher, and the stream goes on (R168).
         data.bidirectional(WatchRequest.class, watches::open).credentials(Route.Credentials.RESOLVED);
-        Calls calls =
-                new Calls(List.of(core.streams, condition(), new Validation(core.space), identification())).with(data);
+        Calls calls = new Calls(List.of(
+                        core.streams,
+                        condition(),
+                        new Validation(core.space),
+                        new DenialReports(core.callers),
+                        identification()))
+                .with(data);
 
         Routes others = recipes(calls.services().build());
         new ClusterService(

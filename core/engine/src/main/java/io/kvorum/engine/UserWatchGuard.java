@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.kvorum.api.RequestContext;
 import io.kvorum.api.error.KvorumException;
 import io.kvorum.engine.auth.Callers;
+import io.kvorum.engine.auth.KnownCaller;
 import io.kvorum.engine.watch.WatchGuard;
 import io.kvorum.engine.watch.WatchPermit;
 import io.kvorum.state.access.AuthView;
@@ -19,6 +20,7 @@ record UserWatchGuard(Callers callers, AuthStore users) implements WatchGuard {
             callers.rightsOf(callers.identify(context)).requireRead(key, rangeEnd);
             return null;
         } catch (KvorumException refusal) {
+            KnownCaller.reportDenial(context, refusal);
             return refusal.quoted();
         }
     }

@@ -1,10 +1,17 @@
 package io.kvorum.server.plugin;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
+import io.kvorum.api.KeepAliveStream;
 import io.kvorum.api.Kv;
+import io.kvorum.api.Lease;
 import io.kvorum.api.Reply;
 import io.kvorum.api.RequestContext;
 import io.kvorum.api.Sink;
@@ -12,18 +19,40 @@ import io.kvorum.api.Watch;
 import io.kvorum.api.WatchStream;
 import io.kvorum.api.answer.WatchAnswer;
 import io.kvorum.api.authpb.Permission;
+import io.kvorum.api.etcdserverpb.AlarmRequest;
 import io.kvorum.api.etcdserverpb.AuthEnableRequest;
 import io.kvorum.api.etcdserverpb.AuthRoleAddRequest;
+import io.kvorum.api.etcdserverpb.AuthRoleGetRequest;
 import io.kvorum.api.etcdserverpb.AuthRoleGrantPermissionRequest;
+import io.kvorum.api.etcdserverpb.AuthStatusRequest;
 import io.kvorum.api.etcdserverpb.AuthUserAddRequest;
 import io.kvorum.api.etcdserverpb.AuthUserDeleteRequest;
+import io.kvorum.api.etcdserverpb.AuthUserGetRequest;
 import io.kvorum.api.etcdserverpb.AuthUserGrantRoleRequest;
 import io.kvorum.api.etcdserverpb.AuthenticateRequest;
 import io.kvorum.api.etcdserverpb.AuthenticateResponse;
+import io.kvorum.api.etcdserverpb.LeaseGrantRequest;
+import io.kvorum.api.etcdserverpb.LeaseGrantResponse;
+import io.kvorum.api.etcdserverpb.LeaseKeepAliveRequest;
+import io.kvorum.api.etcdserverpb.LeaseLeasesRequest;
+import io.kvorum.api.etcdserverpb.LeaseLeasesResponse;
+import io.kvorum.api.etcdserverpb.LeaseRevokeRequest;
+import io.kvorum.api.etcdserverpb.LeaseTimeToLiveRequest;
+import io.kvorum.api.etcdserverpb.MemberListRequest;
 import io.kvorum.api.etcdserverpb.PutRequest;
 import io.kvorum.api.etcdserverpb.RangeRequest;
+import io.kvorum.api.etcdserverpb.StatusRequest;
+import io.kvorum.api.etcdserverpb.TxnRequest;
+import io.kvorum.api.etcdserverpb.WatchCreateRequest;
+import io.kvorum.api.etcdserverpb.WatchRequest;
 import io.kvorum.api.rpc.Services;
+import io.kvorum.api.v3electionpb.CampaignRequest;
+import io.kvorum.api.v3lockpb.LockRequest;
+import io.kvorum.docs.examples.FreezePlugin;
 import io.kvorum.e2e.Http;
+import io.kvorum.engine.auth.KnownCaller;
+import io.kvorum.engine.call.KnownContext;
+import io.kvorum.engine.health.Monitoring;
 import io.kvorum.server.Kvorum;
 import io.kvorum.spi.KvorumPlugin;
 import io.kvorum.spi.SpiVersion;
@@ -41,6 +70,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.slf4j.LoggerFactory;
 
 /** What the server does for a transport that manages its own sockets: it counts its calls, and lends it an identity. */
 @Tag("slow")
@@ -51,6 +83,8 @@ final class PluginTransportTest {
     private static final String USER = "kvorum-service/transport/own";
 
     private final OwnSockets transport = new OwnSockets();
+    private final Logger logger = (Logger) LoggerFactory.getLogger("io.kvorum.server.clients.TransportUser");
+    private final ListAppender<ILoggingEvent> log = new ListAppender<>();
     private Kvorum member;
 
     @BeforeEach
@@ -61,11 +95,18 @@ final class PluginTransportTest {
                 .plugin(transport)
                 .setting("client-transports", "grpc,http,own")
                 .setting("bcrypt-cost", "4")
+                .plugin(new FreezePlugin())
+                .setting("interceptors", "freeze")
                 .start();
+        log.start();
+        logger.addAppender(log);
+        logger.setLevel(Level.WARN);
     }
 
     @AfterEach
     void stop() {
+        logger.detachAppender(log);
+        logger.setLevel(null);
         member.close();
     }
 
@@ -104,28 +145,98 @@ final class PluginTransportTest {
     }
 
     @Test
+    void withoutItsUserTheOwnIdentityIsDeniedEveryRpcThatNeedsALogin() {
+        RequestContext root = enableAuthentication();
+        call(root, LeaseGrantRequest.newBuilder().setID(1).setTTL(3_600).build());
+        RequestContext own = transport.context.withOwnIdentity(newCall());
+        List<Message> requests = List.of(
+                LeaseGrantRequest.newBuilder().setTTL(3_600).build(),
+                LeaseTimeToLiveRequest.newBuilder().setID(1).build(),
+                LeaseLeasesRequest.getDefaultInstance(),
+                LeaseRevokeRequest.newBuilder().setID(1).build(),
+                LockRequest.newBuilder().setName(KEY).build(),
+                CampaignRequest.newBuilder().setName(KEY).build(),
+                TxnRequest.getDefaultInstance(),
+                MemberListRequest.getDefaultInstance(),
+                AuthUserGetRequest.newBuilder().setName(USER).build(),
+                AuthRoleGetRequest.newBuilder().setRole("root").build(),
+                AlarmRequest.getDefaultInstance(),
+                StatusRequest.getDefaultInstance(),
+                Monitoring.CLUSTER_HEALTH.request());
+
+        assertThat(requests)
+                .allSatisfy(request ->
+                        assertThatThrownBy(() -> call(own, request)).hasMessageContaining("permission denied"));
+        assertThat(new Renewals(own).renew()).contains("permission denied");
+        assertThat(((LeaseLeasesResponse) call(root, LeaseLeasesRequest.getDefaultInstance())).getLeasesCount())
+                .isOne();
+        call(own, AuthStatusRequest.getDefaultInstance());
+
+        addOwnUser(root);
+        call(own, LeaseGrantRequest.newBuilder().setTTL(3_600).build());
+        call(own, StatusRequest.getDefaultInstance());
+        Renewals renewals = new Renewals(own);
+        assertThat(renewals.renew()).isEqualTo("renewed");
+        call(root, AuthUserDeleteRequest.newBuilder().setName(USER).build());
+        assertThat(renewals.renew()).contains("permission denied");
+    }
+
+    @Test
+    void aServiceWithoutAUserStillGrantsLeases() {
+        enableAuthentication();
+        RequestContext service = new KnownContext(newCall(), KnownCaller.ofService("counter"));
+
+        assertThat(call(service, LeaseGrantRequest.newBuilder().setTTL(60).build()))
+                .isInstanceOf(LeaseGrantResponse.class);
+    }
+
+    @Test
+    void anInterceptorsRefusalCausesNoAdviceToGrantARole() {
+        RequestContext own = transport.context.withOwnIdentity(newCall());
+        PutRequest frozen = PutRequest.newBuilder()
+                .setKey(ByteString.copyFromUtf8("/frozen/a"))
+                .build();
+
+        assertThatThrownBy(() -> call(own, frozen)).hasMessageContaining("permission denied");
+        enableAuthentication();
+        assertThatThrownBy(() -> call(own, frozen)).hasMessageContaining("permission denied");
+        assertThat(warnings()).isEmpty();
+
+        assertThatThrownBy(() -> call(own, GET)).hasMessageContaining("permission denied");
+        assertThat(warnings()).singleElement().asString().contains(USER);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"range", "watch"})
+    void aDeniedStreamCausesTheAdviceToGrantARole(String stream) {
+        addOwnUser(enableAuthentication());
+        RequestContext own = transport.context.withOwnIdentity(newCall());
+        CompletableFuture<Object> end = new CompletableFuture<>();
+
+        if (stream.equals("range")) {
+            transport
+                    .services
+                    .find(Kv.class)
+                    .orElseThrow()
+                    .rangeStream(own, GET, Sink.of(end::complete, () -> {}, end::complete));
+        } else {
+            transport
+                    .services
+                    .find(Watch.class)
+                    .orElseThrow()
+                    .open(own, Sink.<WatchAnswer>of(end::complete, () -> {}, end::complete))
+                    .request(WatchRequest.newBuilder()
+                            .setCreateRequest(WatchCreateRequest.newBuilder().setKey(KEY))
+                            .build());
+        }
+
+        Await.result(end);
+        assertThat(warnings()).singleElement().asString().contains(USER);
+    }
+
+    @Test
     void theOwnIdentityHasExactlyThePermissionsOfItsUser() {
-        call(
-                newCall(),
-                AuthUserAddRequest.newBuilder()
-                        .setName("root")
-                        .setPassword("secret")
-                        .build());
-        call(
-                newCall(),
-                AuthUserGrantRoleRequest.newBuilder()
-                        .setUser("root")
-                        .setRole("root")
-                        .build());
-        call(newCall(), AuthEnableRequest.getDefaultInstance());
-        var login = (AuthenticateResponse) call(
-                newCall(),
-                AuthenticateRequest.newBuilder()
-                        .setName("root")
-                        .setPassword("secret")
-                        .build());
-        RequestContext root =
-                RequestContext.background(RequestContext.NO_DEADLINE, Optional.of(login.getToken()), Runnable::run);
+        RequestContext root = enableAuthentication();
         RequestContext own = transport.context.withOwnIdentity(newCall());
         assertThatThrownBy(() -> call(own, GET)).hasMessageContaining("permission denied");
         assertThatThrownBy(() -> call(transport.context.withOwnIdentity(root), GET))
@@ -138,12 +249,7 @@ final class PluginTransportTest {
                         .setName("reader")
                         .setPerm(Permission.newBuilder().setKey(KEY))
                         .build());
-        call(
-                root,
-                AuthUserAddRequest.newBuilder()
-                        .setName(USER)
-                        .setPassword("secret")
-                        .build());
+        addOwnUser(root);
         call(
                 root,
                 AuthUserGrantRoleRequest.newBuilder()
@@ -164,6 +270,45 @@ final class PluginTransportTest {
 
         call(root, AuthUserDeleteRequest.newBuilder().setName(USER).build());
         assertThatThrownBy(() -> call(own, GET)).hasMessageContaining("permission denied");
+    }
+
+    /** Returns the context of root's calls. */
+    private RequestContext enableAuthentication() {
+        call(
+                newCall(),
+                AuthUserAddRequest.newBuilder()
+                        .setName("root")
+                        .setPassword("secret")
+                        .build());
+        call(
+                newCall(),
+                AuthUserGrantRoleRequest.newBuilder()
+                        .setUser("root")
+                        .setRole("root")
+                        .build());
+        call(newCall(), AuthEnableRequest.getDefaultInstance());
+        var login = (AuthenticateResponse) call(
+                newCall(),
+                AuthenticateRequest.newBuilder()
+                        .setName("root")
+                        .setPassword("secret")
+                        .build());
+        return RequestContext.background(RequestContext.NO_DEADLINE, Optional.of(login.getToken()), Runnable::run);
+    }
+
+    private void addOwnUser(RequestContext root) {
+        call(
+                root,
+                AuthUserAddRequest.newBuilder()
+                        .setName(USER)
+                        .setPassword("secret")
+                        .build());
+    }
+
+    private List<String> warnings() {
+        synchronized (log) {
+            return log.list.stream().map(ILoggingEvent::getFormattedMessage).toList();
+        }
     }
 
     private ClientCall newCall() {
@@ -194,6 +339,32 @@ final class PluginTransportTest {
                         && line.contains("grpc_method=\"" + method + "\",grpc_service=\"etcdserverpb."))
                 .map(line -> Double.valueOf(line.substring(line.lastIndexOf(' ') + 1)))
                 .toList();
+    }
+
+    /** A keep-alive stream for lease 1. */
+    private final class Renewals {
+        private final KeepAliveStream stream;
+        private volatile CompletableFuture<String> outcome = new CompletableFuture<>();
+
+        Renewals(RequestContext context) {
+            stream = transport
+                    .services
+                    .find(Lease.class)
+                    .orElseThrow()
+                    .keepAlive(
+                            context,
+                            Sink.of(
+                                    response -> outcome.complete("renewed"),
+                                    () -> {},
+                                    error -> outcome.complete(error.text())));
+        }
+
+        String renew() {
+            stream.request(LeaseKeepAliveRequest.newBuilder().setID(1).build());
+            String result = Await.result(outcome);
+            outcome = new CompletableFuture<>();
+            return result;
+        }
     }
 
     /** The test makes the calls that would come from its sockets. */

@@ -180,6 +180,11 @@ public final class Callers {
                 .orElse(Caller.ANONYMOUS);
     }
 
+    /** Whether the call has a transport's identity although that user does not exist. */
+    public boolean lacksTransportUser(RequestContext context, Caller caller) {
+        return KnownCaller.isTransport(context) && areAsked() && !view().users().containsKey(caller.user());
+    }
+
     /** The name of who makes the call; empty if it says none that is true. */
     public String nameOf(RequestContext context) {
         try {

@@ -4,12 +4,14 @@ import com.google.protobuf.ByteString;
 import io.kvorum.api.RequestContext;
 import io.kvorum.api.authpb.User;
 import io.kvorum.api.error.ErrorCode;
+import io.kvorum.api.error.KvorumException;
 import io.kvorum.state.access.AuthView;
 import io.kvorum.state.access.Caller;
+import java.util.function.Consumer;
 
 /**
- * An identity that this member vouches for instead of a credential: the caller of a plug-in's service, or the service itself. It travels
- * only in a {@link Carrier}, which no transport creates.
+ * An identity that this member vouches for instead of a credential: the caller of a plug-in's service, the service itself, or a transport. It travels
+ * only in a {@link Carrier}, which only the server creates.
  */
 public final class KnownCaller {
     /** The prefix of the local users that services act as. No credential identifies one of them. */
@@ -29,7 +31,16 @@ public final class KnownCaller {
     /** Wall-clock time. */
     final long expiresMilliseconds;
 
+    /** Null unless this is a transport's identity. */
+    private final Consumer<String> onTransportDenied;
+
     private KnownCaller(Caller caller, ByteString passwordHash, long expiresMilliseconds) {
+        this(caller, passwordHash, expiresMilliseconds, null);
+    }
+
+    private KnownCaller(
+            Caller caller, ByteString passwordHash, long expiresMilliseconds, Consumer<String> onTransportDenied) {
+        this.onTransportDenied = onTransportDenied;
         this.caller = caller;
         this.passwordHash = passwordHash;
         this.expiresMilliseconds = expiresMilliseconds;
@@ -38,6 +49,31 @@ public final class KnownCaller {
     /** The identity for a service's own work. Its commands are those of any local user, so every release can apply them. */
     public static KnownCaller ofService(String service) {
         return new KnownCaller(new Caller(SERVICE_PREFIX + service, 0), null, Long.MAX_VALUE);
+    }
+
+    /**
+     * The identity that a transport lends to its clients. The name is under the prefix of services, because a new reserved prefix would
+     * lock out existing users.
+     *
+     * @param onDenied gets the user's name whenever it lacks a permission; any thread
+     */
+    public static KnownCaller ofTransport(String transport, Consumer<String> onDenied) {
+        return new KnownCaller(
+                new Caller(SERVICE_PREFIX + "transport/" + transport, 0), null, Long.MAX_VALUE, onDenied);
+    }
+
+    /** Whether a call has a transport's identity. */
+    public static boolean isTransport(RequestContext context) {
+        KnownCaller known = in(context);
+        return known != null && known.onTransportDenied != null;
+    }
+
+    /** Tells a transport that a call with its identity was denied. Ignores other errors and callers. */
+    public static void reportDenial(RequestContext context, KvorumException error) {
+        if (error.is(ErrorCode.PERMISSION_DENIED) && isTransport(context)) {
+            KnownCaller known = in(context);
+            known.onTransportDenied.accept(known.user());
+        }
     }
 
     /**
@@ -72,7 +108,7 @@ public final class KnownCaller {
         return caller.user();
     }
 
-    /** @throws io.kvorum.api.error.KvorumException if the identity has expired, the user was deleted, or its password was changed */
+    /** @throws KvorumException if the identity has expired, the user was deleted, or its password was changed */
     Caller at(AuthView view, long nowMilliseconds) {
         User user = view.users().get(caller.user());
         // As for a new call, an outside user is rejected if a local user has its full name.

@@ -3,6 +3,7 @@ package io.kvorum.engine.call;
 import com.google.protobuf.MessageLite;
 import io.kvorum.api.Reply;
 import io.kvorum.api.RequestContext;
+import io.kvorum.api.error.ErrorCode;
 import io.kvorum.api.rpc.Need;
 import io.kvorum.engine.auth.Callers;
 import io.kvorum.engine.read.ReadGate;
@@ -40,6 +41,11 @@ public record Identification(Callers callers, ReadGate gate) implements Filter {
     /** Identifies the caller, and throws a {@code KvorumException} if its credential is invalid or it lacks what is needed. */
     public static Caller require(Callers callers, RequestContext context, Need need) {
         Caller caller = callers.identify(context);
+        // A transport's clients have proved nothing, so its identity counts as a login only once the operator has added
+        // the user.
+        if (need != Need.NOTHING && callers.lacksTransportUser(context, caller)) {
+            throw ErrorCode.PERMISSION_DENIED.exception();
+        }
         switch (need) {
             // Keys are checked where they are read or written.
             case NOTHING, KEYS -> {}

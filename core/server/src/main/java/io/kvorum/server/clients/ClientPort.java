@@ -2,6 +2,8 @@ package io.kvorum.server.clients;
 
 import io.kvorum.api.RequestContext;
 import io.kvorum.api.rpc.Services;
+import io.kvorum.engine.auth.KnownCaller;
+import io.kvorum.engine.call.KnownContext;
 import io.kvorum.server.config.Configuration;
 import io.kvorum.server.config.setting.MemberSettings;
 import io.kvorum.server.config.tls.TlsIdentities;
@@ -49,7 +51,7 @@ public final class ClientPort {
     }
 
     private record Context(
-            String transport,
+            KnownCaller ownIdentity,
             NodeRuntime runtime,
             List<Endpoint> endpoints,
             Optional<TlsIdentity> tls,
@@ -63,7 +65,7 @@ public final class ClientPort {
 
         @Override
         public RequestContext withOwnIdentity(RequestContext call) {
-            return TransportUser.identify(transport, call);
+            return new KnownContext(call, ownIdentity);
         }
     }
 
@@ -82,7 +84,8 @@ public final class ClientPort {
         SharedInstances shared = resources.opened("shared listeners", new SharedInstances());
         Map<ClientTransport, Part> transports = new LinkedHashMap<>();
         for (Part part : configuration.parts().clientTransports()) {
-            ClientTransportContext context = new Context(part.name(), runtime, endpoints, tls, requestBytesMax, shared);
+            ClientTransportContext context = new Context(
+                    TransportUser.of(part.name(), runtime.clock()), runtime, endpoints, tls, requestBytesMax, shared);
             ClientTransportFactory factory = (ClientTransportFactory) part.factory();
             ClientTransport transport = part.call(() -> factory.create(configuration.of(part), context));
             resources.opened("client transport " + part.name(), () -> part.run(transport::close));
@@ -107,9 +110,7 @@ public final class ClientPort {
     }
 
     private Services servicesOf(ClientTransport transport, Services all) {
-        return transport.countsCalls()
-                ? all
-                : TransportServices.filtered(all, transports.get(transport).name(), runtime);
+        return transport.countsCalls() ? all : TransportServices.filtered(all, runtime);
     }
 
     /** Takes no more calls; waits for those under way, all in all at most for {@code limit}. */

@@ -5,15 +5,14 @@ import io.kvorum.api.rpc.Services;
 import io.kvorum.engine.call.Calls;
 import io.kvorum.spi.runtime.NodeRuntime;
 
-/** Puts the filters for a plug-in's transport in front of the member's RPCs. */
+/** Puts the filter for a plug-in's transport in front of the member's RPCs. */
 final class TransportServices {
     private TransportServices() {}
 
     /** Services without RPCs, such as the v2 API, stay as they are. */
-    static Services filtered(Services all, String transport, NodeRuntime runtime) {
+    static Services filtered(Services all, NodeRuntime runtime) {
         Services filtered = all.find(Calls.class)
                 .orElseThrow()
-                .behind(new TransportUser(transport, runtime.clock()))
                 .behind(new CountedCalls(runtime))
                 .services()
                 .build();

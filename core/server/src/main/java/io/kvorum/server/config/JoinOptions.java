@@ -51,7 +51,7 @@ public record JoinOptions(Config values, ChosenParts parts) {
         return autoRejoin() || !joinUrls().isEmpty();
     }
 
-    /** Reads the secret's file. */
+    /** Reads the secret's file. The flags show whether peers are verified, because a transport that ignores them does not start. */
     public JoinPolicy policy() {
         boolean peersVerified = !values.get(TransportSecurity.PEERS.authorities())
                         .isEmpty()

@@ -5,6 +5,7 @@ import io.kvorum.engine.origin.OwnHistory;
 import io.kvorum.server.config.Configuration;
 import io.kvorum.server.config.setting.ClusterSettings;
 import io.kvorum.server.config.setting.MemberSettings;
+import io.kvorum.server.config.setting.TransportSecurity;
 import io.kvorum.server.config.setting.UrlList;
 import io.kvorum.server.config.tls.TlsIdentities;
 import io.kvorum.server.directory.NodeIdentity;
@@ -20,6 +21,7 @@ import java.net.InetAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 /** Makes transports between members from the chosen part: one for the member, and one for a stranger's questions. */
@@ -48,7 +50,8 @@ public record PeerParts(Configuration configuration, Part part) {
                 Optional.of(tls.towardsPeers()),
                 SourceAddresses.of(configuration),
                 electionTimeout(),
-                new RefusedByPeers(runtime, removal)));
+                new RefusedByPeers(runtime, removal),
+                new AtomicBoolean()));
         return new OriginGate(transport, history, runtime.clock(), electionTimeout());
     }
 
@@ -78,7 +81,8 @@ public record PeerParts(Configuration configuration, Part part) {
                 Optional.of(identities().towardsPeers()),
                 SourceAddresses.of(configuration),
                 electionTimeout(),
-                new RefusedByPeers(runtime)));
+                new RefusedByPeers(runtime),
+                new AtomicBoolean()));
     }
 
     private Duration electionTimeout() {
@@ -97,8 +101,15 @@ public record PeerParts(Configuration configuration, Part part) {
         return said ? urls.urls() : List.of();
     }
 
-    private PeerTransport create(PeerContext context) {
-        return part.call(() -> ((PeerTransportFactory) part.factory()).create(configuration.of(part), context));
+    private PeerTransport create(Context context) {
+        PeerTransportFactory factory = (PeerTransportFactory) part.factory();
+        PeerTransport transport = part.call(() -> factory.create(configuration.of(part), context));
+        if (context.listenUrls().stream().noneMatch(UrlList::isSecure) || part.call(factory::securesPeers)) {
+            return transport;
+        }
+        boolean verificationRequired = configuration.get(TransportSecurity.PEERS.clientCertificates())
+                || !configuration.get(TransportSecurity.PEERS.authorities()).isEmpty();
+        return new TlsCheckedTransport(transport, part.name(), context.tookServerIdentity()::get, verificationRequired);
     }
 
     private record Context(
@@ -112,8 +123,15 @@ public record PeerParts(Configuration configuration, Part part) {
             Optional<TlsIdentity> clientIdentity,
             SourceAddresses sources,
             Duration electionTimeout,
-            Consumer<PeerRefusal> refusals)
+            Consumer<PeerRefusal> refusals,
+            AtomicBoolean tookServerIdentity)
             implements PeerContext {
+        @Override
+        public Optional<TlsIdentity> serverIdentity() {
+            tookServerIdentity.set(true);
+            return serverIdentity;
+        }
+
         @Override
         public Optional<InetAddress> localAddressTowards(InetAddress remote) {
             return sources.towards(remote);

@@ -84,7 +84,7 @@ final class CallKeysTest {
         assertThat(keys(new KeysV2.Read("", false, false))).containsExactly("READ /");
         assertThat(keys(new KeysV2.Wait("/", true, false, 0))).containsExactly("WATCH /..0");
         KeyWriteRequest write = KeyWriteRequest.newBuilder().setPath("a").build();
-        assertThat(keys(write.toBuilder().setRecursive(true).build())).containsExactly("WRITE /a/../a0");
+        assertThat(keys(write.toBuilder().setRecursive(true).build())).containsExactly("WRITE /a/../a0", "WRITE /a");
         assertThat(keys(write.toBuilder().setInOrder(true).build())).containsExactly("WRITE /a/");
     }
 

@@ -51,6 +51,7 @@ import io.kvorum.state.cluster.ClusterState;
 import io.kvorum.state.cluster.Feature;
 import io.kvorum.state.command.Command;
 import io.kvorum.state.part.ReplicatedPart;
+import io.kvorum.state.v2.NodeKind;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -382,6 +383,11 @@ public final class Engine {
         return context.userV2()
                 .map(user -> core.state.usersV2().areAsked() ? user : "")
                 .orElseGet(() -> core.callers.nameOf(context));
+    }
+
+    /** What this member has at a path of the v2 API. Any thread. */
+    public NodeKind kindOfV2(String path) {
+        return core.state.keysV2().kindAt(path);
     }
 
     /** Identifies the callers of RPCs. */

@@ -56,6 +56,6 @@ final class IdentityModule extends AbstractModule {
         Interceptors interceptors = authenticators.before(configured, engine);
         Calls calls = PluginServices.addTo(
                 engine, interceptors.wrap(engine.calls(), engine::userOf), configuration, runtime, resources, shutdown);
-        return interceptors.wrapV2(engine.services(calls), engine::userOf);
+        return interceptors.wrapV2(engine.services(calls), engine::userOf, engine::kindOfV2);
     }
 }

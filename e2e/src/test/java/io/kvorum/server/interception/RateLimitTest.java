@@ -93,6 +93,19 @@ final class RateLimitTest {
     }
 
     @Test
+    void aV2CallOnADirectoryCountsOnce() {
+        String endpoint = servers.inMemory("rate-limits", "writes=2/h", "enable-v2", "true")
+                .clientEndpoint();
+        String directory = endpoint + "/v2/keys/d";
+
+        assertThat(send("PUT", directory + "?dir=true&ttl=3600", "", "").statusCode())
+                .isEqualTo(201);
+        assertThat(send("DELETE", directory + "?recursive=true", "", "").statusCode())
+                .isEqualTo(200);
+        assertThat(putV2(endpoint, "").body()).contains(REFUSAL);
+    }
+
+    @Test
     void healthChecksPassWhenReadsAreRefused() {
         String endpoint = servers.inMemory("rate-limits", "reads=1/h").clientEndpoint();
         Http.post(endpoint + "/v3/kv/range", "{\"key\":\"YQ==\"}");

@@ -54,8 +54,10 @@ final class RateLimiter implements Interceptor {
         }
         String user = call.user();
         List<Charge> charges = new ArrayList<>();
+        // A v2 request is one operation, even if it names both a directory and its content.
+        int costMax = call.method().startsWith("v2.") ? 1 : Integer.MAX_VALUE;
         for (Quota quota : quotas) {
-            int cost = quota.cost(user, operations);
+            int cost = Math.min(costMax, quota.cost(user, operations));
             if (cost > 0) {
                 charges.add(new Charge(quota, cost));
             }

@@ -47,7 +47,7 @@ public interface Call {
     <T> Optional<T> request(Class<T> type);
 
     /**
-     * The keys that the request names, in any API version, with one element per operation. A transaction has its comparisons and both
+     * The keys that the request names, in any API version, with one element per operation, or two for a v2 directory. A transaction has its comparisons and both
      * branches, including nested transactions. Keys that are affected only through a lease are not included. Computed on each call.
      */
     default List<KeyAccess> keys() {

@@ -6,8 +6,8 @@ import java.util.Comparator;
 /**
  * One operation on a key or on a range of keys.
  *
- * <p>A path of the v2 API appears as a key with a leading slash, and a recursive request as the range of everything below its path.
- * A non-recursive request names only its path, even if that is a directory.
+ * <p>A path of the v2 API appears as a key with a leading slash. The range of everything below the path appears too if the request is
+ * recursive, lists a directory, or can change a directory's TTL.
  *
  * @param key the key, or the first key of the range
  * @param rangeEnd as in etcd: empty for a single key, one zero byte for all keys from {@code key} on, otherwise the exclusive end

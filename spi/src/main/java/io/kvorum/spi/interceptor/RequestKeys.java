@@ -104,15 +104,27 @@ final class RequestKeys {
             // The name of the new child is not known until the write is applied.
             addKey(WRITE, normalized(write.getPath()).concat(SLASH));
         } else if (request instanceof KeyWriteRequest write) {
-            addPath(WRITE, write.getPath(), write.getRecursive());
+            addPath(WRITE, write.getPath(), write.getRecursive() || changesTtlOfDirectory(write));
         }
     }
 
-    private void addPath(KeyAccess.Type type, String path, boolean recursive) {
+    /** Everything in a directory expires with it. An update without a TTL removes the one that the directory has. */
+    private static boolean changesTtlOfDirectory(KeyWriteRequest write) {
+        return write.getDirectory()
+                && switch (write.getAction()) {
+                    case UPDATE -> true;
+                    case SET, CREATE -> write.hasTtl();
+                    default -> false;
+                };
+    }
+
+    private void addPath(KeyAccess.Type type, String path, boolean withChildren) {
         ByteString key = normalized(path);
-        if (recursive) {
+        if (withChildren) {
             addChildren(type, key);
-        } else {
+        }
+        // The root is the first key of its own range.
+        if (!withChildren || !key.isEmpty()) {
             addKey(type, key.isEmpty() ? SLASH : key);
         }
     }

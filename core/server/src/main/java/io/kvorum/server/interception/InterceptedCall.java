@@ -1,5 +1,6 @@
 package io.kvorum.server.interception;
 
+import com.google.protobuf.ByteString;
 import io.kvorum.api.RequestContext;
 import io.kvorum.api.Sink;
 import io.kvorum.api.error.ErrorCode;
@@ -9,6 +10,7 @@ import io.kvorum.api.error.StatusCode;
 import io.kvorum.engine.call.EndableStream;
 import io.kvorum.formats.log.Throwables;
 import io.kvorum.spi.interceptor.Call;
+import io.kvorum.spi.interceptor.KeyAccess;
 import io.kvorum.spi.interceptor.Outcome;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,6 +24,8 @@ import org.slf4j.LoggerFactory;
 /** One call on its way through the interceptors, and the listeners that wait for its end. Thread-safe. */
 final class InterceptedCall {
     private static final Logger LOG = LoggerFactory.getLogger(InterceptedCall.class);
+    private static final ByteString SLASH = ByteString.copyFromUtf8("/");
+    private static final ByteString AFTER_SLASH = ByteString.copyFromUtf8("0");
 
     private final InterceptorChain chain;
     private final String method;
@@ -34,6 +38,9 @@ final class InterceptedCall {
     private final List<Consumer<Outcome>> listeners = new ArrayList<>();
 
     private @Nullable Outcome outcome;
+
+    /** Whether the request's path counts as a directory of the v2 API. Set before the start. */
+    boolean onDirectory;
 
     InterceptedCall(
             InterceptorChain chain, String method, Call.Kind kind, GuardedContext guarded, @Nullable Object request) {
@@ -191,6 +198,17 @@ final class InterceptedCall {
         @Override
         public RequestContext context() {
             return guarded;
+        }
+
+        @Override
+        public List<KeyAccess> keys() {
+            List<KeyAccess> named = Call.super.keys();
+            if (!onDirectory || named.stream().anyMatch(KeyAccess::isRange)) {
+                return named;
+            }
+            KeyAccess path = named.get(0);
+            ByteString parent = path.key().equals(SLASH) ? ByteString.EMPTY : path.key();
+            return List.of(path, new KeyAccess(path.type(), parent.concat(SLASH), parent.concat(AFTER_SLASH)));
         }
 
         @Override

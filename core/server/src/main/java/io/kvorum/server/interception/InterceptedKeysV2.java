@@ -5,18 +5,61 @@ import io.kvorum.api.RequestContext;
 import io.kvorum.api.Sink;
 import io.kvorum.api.v2.KeyAnswer;
 import io.kvorum.api.v2.KeysV2;
+import io.kvorum.api.v2.KeysV2.Wait;
+import io.kvorum.api.v2pb.Action;
 import io.kvorum.api.v2pb.KeyWriteRequest;
+import io.kvorum.state.v2.NodeKind;
+import java.util.function.Function;
 
-/** Intercepts the keys of the v2 API, which has no rows in the RPC table. */
-record InterceptedKeysV2(KeysV2 keys, InterceptorChain chain) implements KeysV2 {
+/**
+ * Intercepts the keys of the v2 API, which has no rows in the RPC table. Some requests do not say whether their path is a directory,
+ * although they then reach the keys below it.
+ *
+ * @param kinds what this member has at a path now
+ */
+record InterceptedKeysV2(KeysV2 keys, InterceptorChain chain, Function<String, NodeKind> kinds) implements KeysV2 {
     @Override
     public void read(RequestContext context, Read request, Reply<KeyAnswer> reply) {
-        chain.unary("v2.Keys/Read", context, request, reply, observed -> keys.read(context, request, observed));
+        if (request.recursive() || kinds.apply(request.path()) == NodeKind.DIRECTORY) {
+            read(context, request, true, reply);
+            return;
+        }
+        read(
+                context,
+                request,
+                false,
+                Reply.of(
+                        response -> {
+                            if (response instanceof KeyAnswer.Event event
+                                    && event.node().directory()) {
+                                // The directory was created meanwhile, or this member was behind.
+                                read(context, request, true, reply);
+                            } else {
+                                reply.complete(response);
+                            }
+                        },
+                        reply::fail));
+    }
+
+    private void read(RequestContext context, Read request, boolean directory, Reply<KeyAnswer> reply) {
+        chain.unary(
+                "v2.Keys/Read", context, request, directory, reply, observed -> keys.read(context, request, observed));
     }
 
     @Override
     public void write(RequestContext context, KeyWriteRequest request, Reply<KeyAnswer> reply) {
-        chain.unary("v2.Keys/Write", context, request, reply, observed -> keys.write(context, request, observed));
+        // Such an update sets a directory's TTL. A missing path may be a directory by the time that the write is
+        // applied.
+        boolean directory = request.getAction() == Action.UPDATE
+                && request.getValue().isEmpty()
+                && kinds.apply(request.getPath()) != NodeKind.FILE;
+        chain.unary(
+                "v2.Keys/Write",
+                context,
+                request,
+                directory,
+                reply,
+                observed -> keys.write(context, request, observed));
     }
 
     @Override

@@ -51,7 +51,19 @@ record InterceptorChain(List<Link> links, Function<RequestContext, String> users
             @Nullable Object request,
             Reply<A> reply,
             Consumer<Reply<A>> service) {
+        unary(method, context, request, false, reply, service);
+    }
+
+    /** @param onDirectory whether the request's path counts as a directory of the v2 API, although the request may not say so */
+    <A> void unary(
+            String method,
+            RequestContext context,
+            @Nullable Object request,
+            boolean onDirectory,
+            Reply<A> reply,
+            Consumer<Reply<A>> service) {
         InterceptedCall call = new InterceptedCall(this, method, Call.Kind.UNARY, new GuardedContext(context), request);
+        call.onDirectory = onDirectory;
         Reply<A> observed = Reply.of(
                 response -> {
                     call.end(Outcome.success(response));

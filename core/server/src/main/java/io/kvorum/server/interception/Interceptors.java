@@ -12,6 +12,7 @@ import io.kvorum.server.runtime.OpenResources;
 import io.kvorum.spi.interceptor.Interceptor;
 import io.kvorum.spi.interceptor.InterceptorFactory;
 import io.kvorum.spi.runtime.NodeRuntime;
+import io.kvorum.state.v2.NodeKind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -60,11 +61,12 @@ public final class Interceptors {
     }
 
     /** The same for the v2 API, which has no RPCs. */
-    public Services wrapV2(Services services, Function<RequestContext, String> users) {
+    public Services wrapV2(
+            Services services, Function<RequestContext, String> users, Function<String, NodeKind> kinds) {
         InterceptorChain chain = new InterceptorChain(links, users);
         return links.isEmpty()
                 ? services
-                : services.withService(KeysV2.class, keys -> new InterceptedKeysV2(keys, chain))
+                : services.withService(KeysV2.class, keys -> new InterceptedKeysV2(keys, chain, kinds))
                         .withService(AuthV2.class, auth -> new InterceptedAuthV2(auth, chain));
     }
 }

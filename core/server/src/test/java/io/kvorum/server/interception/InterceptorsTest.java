@@ -17,6 +17,7 @@ import io.kvorum.api.v2pb.AuthChangeRequest;
 import io.kvorum.api.v2pb.KeyWriteRequest;
 import io.kvorum.spi.interceptor.Call;
 import io.kvorum.spi.interceptor.Interceptor;
+import io.kvorum.state.v2.NodeKind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -31,7 +32,8 @@ final class InterceptorsTest {
     void withoutInterceptorsNothingIsWrapped() {
         Interceptors none = new Interceptors(List.of());
         assertThat(none.wrap(member.calls, caller -> "")).isSameAs(member.calls);
-        assertThat(none.wrapV2(member.services, caller -> "")).isSameAs(member.services);
+        assertThat(none.wrapV2(member.services, caller -> "", path -> NodeKind.MISSING))
+                .isSameAs(member.services);
     }
 
     @Test

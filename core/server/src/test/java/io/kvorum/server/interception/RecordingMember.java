@@ -13,6 +13,7 @@ import io.kvorum.engine.call.Routes;
 import io.kvorum.spi.client.ClientCall;
 import io.kvorum.spi.interceptor.Interceptor;
 import io.kvorum.spi.runtime.MemoryBudget;
+import io.kvorum.state.v2.NodeKind;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,7 +52,7 @@ final class RecordingMember {
                 .services()
                 .add(KeysV2.class, recording(KeysV2.class))
                 .add(AuthV2.class, recording(AuthV2.class));
-        return chain.wrapV2(wrapped.build(), caller -> "");
+        return chain.wrapV2(wrapped.build(), caller -> "", path -> NodeKind.MISSING);
     }
 
     /** The reply, sink or request of the latest recorded call. */

@@ -197,6 +197,12 @@ public final class KeysV2Part implements ReplicatedPart {
         return answer;
     }
 
+    /** What is at a path now. Any thread. */
+    public NodeKind kindAt(String path) {
+        TreeNode node = Trail.from(published.root(), KeyPath.of(path)).end();
+        return node == null ? NodeKind.MISSING : node.isDirectory() ? NodeKind.DIRECTORY : NodeKind.FILE;
+    }
+
     private KeyAnswer shown(Trail trail, KeysView view, KeysV2.Read request, long now) {
         String key = trail.path().isRoot() ? "" : trail.path().key();
         return new KeyAnswer.Event(

@@ -12,11 +12,15 @@ import io.kvorum.api.etcdserverpb.RangeRequest;
 import io.kvorum.api.rpc.Rpc;
 import io.kvorum.api.rpc.Services;
 import io.kvorum.api.v2.AuthV2;
+import io.kvorum.api.v2.KeyAnswer;
+import io.kvorum.api.v2.KeyNode;
 import io.kvorum.api.v2.KeysV2;
+import io.kvorum.api.v2pb.Action;
 import io.kvorum.api.v2pb.AuthChangeRequest;
 import io.kvorum.api.v2pb.KeyWriteRequest;
 import io.kvorum.spi.interceptor.Call;
 import io.kvorum.spi.interceptor.Interceptor;
+import io.kvorum.spi.interceptor.KeyAccess;
 import io.kvorum.state.v2.NodeKind;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,6 +31,31 @@ final class InterceptorsTest {
     private final RecordingMember member = new RecordingMember();
     private final List<String> events = member.events;
     private final List<Call> held = new ArrayList<>();
+
+    @Test
+    void aV2ReadThatUnexpectedlyFindsADirectoryIsInterceptedAgainAsARange() {
+        KeysV2 keys = member.behind(call -> {
+                    if (call.keys().stream().anyMatch(KeyAccess::isRange)) {
+                        call.refuse(ErrorCode.PERMISSION_DENIED.exception());
+                    } else {
+                        call.proceed();
+                    }
+                })
+                .find(KeysV2.class)
+                .orElseThrow();
+        keys.read(
+                member.context,
+                new KeysV2.Read("/d", false, true),
+                Reply.of(
+                        member.responses::add,
+                        error -> member.events.add(error.status().name())));
+
+        KeyNode directory = new KeyNode("/d", null, true, 0, 0, List.of(), 1, 1);
+        member.<Reply<KeyAnswer>>lastArgument().complete(new KeyAnswer.Event(Action.GET, directory, null, 1));
+
+        assertThat(member.responses).isEmpty();
+        assertThat(member.events).containsExactly("read", "PERMISSION_DENIED");
+    }
 
     @Test
     void withoutInterceptorsNothingIsWrapped() {

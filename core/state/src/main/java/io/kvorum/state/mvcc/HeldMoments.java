@@ -9,6 +9,7 @@ import io.kvorum.state.mvcc.index.Selection;
 import io.kvorum.state.mvcc.key.KeyInterval;
 import io.kvorum.state.mvcc.row.RowMeter;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -73,6 +74,11 @@ public final class HeldMoments implements AutoCloseable {
             @Override
             public List<ByteString> rows(Selection selection) {
                 return MvccStore.present(standing(() -> store.rowReader().rows(selection, null, meter)));
+            }
+
+            @Override
+            public boolean forEachRow(Selection selection, Consumer<ByteString> action) {
+                return MvccStore.present(standing(() -> store.rowReader().forEach(selection, meter, action)));
             }
 
             @Override

@@ -5,6 +5,7 @@ import io.kvorum.state.mvcc.index.Criteria;
 import io.kvorum.state.mvcc.index.Selection;
 import io.kvorum.state.mvcc.key.KeyInterval;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * Where reads find pairs: the key space as somebody sees it.
@@ -45,6 +46,19 @@ public interface PairSource {
 
     /** The pairs in wire form, in the order of the selection. May block for the disk. */
     List<ByteString> rows(Selection selection);
+
+    /**
+     * Passes the {@link #rows} to the action in any order, without collecting them. May block for the disk.
+     *
+     * @return false if this source gave up
+     */
+    default boolean forEachRow(Selection selection, Consumer<ByteString> action) {
+        List<ByteString> rows = rows(selection);
+        if (rows != null) {
+            rows.forEach(action);
+        }
+        return rows != null;
+    }
 
     /** The pairs in wire form without value (R31), from the index where it knows enough. May block for the disk. */
     List<ByteString> rowsWithoutValue(Selection selection);

@@ -7,6 +7,7 @@ import io.kvorum.state.mvcc.index.Selection;
 import io.kvorum.state.mvcc.key.KeyInterval;
 import io.kvorum.state.mvcc.row.RowMeter;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /** The key space at one published revision, for readers on any thread. */
@@ -76,6 +77,12 @@ final class PublishedView implements ReadView {
     public List<ByteString> rows(Selection selection) {
         return MvccStore.present(store.readable(
                 selection.revision(), since, () -> store.rowReader().rows(selection, null, meter)));
+    }
+
+    @Override
+    public boolean forEachRow(Selection selection, Consumer<ByteString> action) {
+        return MvccStore.present(store.readable(
+                selection.revision(), since, () -> store.rowReader().forEach(selection, meter, action)));
     }
 
     @Override

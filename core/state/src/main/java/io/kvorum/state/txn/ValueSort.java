@@ -1,33 +1,34 @@
 package io.kvorum.state.txn;
 
 import com.google.protobuf.ByteString;
+import io.kvorum.api.answer.Rows;
 import io.kvorum.state.mvcc.PairSource;
 import io.kvorum.state.mvcc.index.Selection;
-import io.kvorum.state.mvcc.index.TopItems;
 import java.util.Comparator;
 import java.util.List;
+import java.util.PriorityQueue;
 import org.jspecify.annotations.Nullable;
 
-/** Sorts by value, which needs every row. With a limit, it reads them in batches and keeps only the best. */
+/** Sorts by value, which needs every row. With a limit, it holds only that many rows, and the one that it is reading. */
 final class ValueSort {
-    private static final int BATCH_ROWS_MIN = 256;
-
     private ValueSort() {}
 
-    /** Returns the first rows in this order, or null if the view gave up. */
+    /** Returns the first rows in this order, or null if the view gave up. Rows with equal values are ordered by key. */
     static @Nullable List<ByteString> first(
-            PairSource view, Selection candidates, Comparator<ByteString> order, long limit) {
-        TopItems<ByteString> best = new TopItems<>(order, limit, view::release);
-        int from = 0;
-        while (from < candidates.size()) {
-            int to = from + (int) Math.min(candidates.size() - from, Math.max(limit, BATCH_ROWS_MIN));
-            List<ByteString> rows = view.rows(candidates.slice(from, to));
-            if (rows == null) {
-                return null;
-            }
-            rows.forEach(best::add);
-            from = to;
+            PairSource view, Selection candidates, Comparator<ByteString> byValue, long limit) {
+        Comparator<ByteString> order = byValue.thenComparing(Rows::key, ByteString.unsignedLexicographicalComparator());
+        if (candidates.size() <= limit) {
+            // Reading them together tells the meter early how large the response is.
+            List<ByteString> rows = view.rows(candidates);
+            return rows == null ? null : rows.stream().sorted(byValue).toList();
         }
-        return best.sorted();
+        PriorityQueue<ByteString> best = new PriorityQueue<>(order.reversed());
+        boolean complete = view.forEachRow(candidates, row -> {
+            best.add(row);
+            if (best.size() > limit) {
+                view.release(best.remove());
+            }
+        });
+        return complete ? best.stream().sorted(order).toList() : null;
     }
 }

@@ -44,7 +44,7 @@ public final class FilteredScan {
         this.criteria = criteria;
         this.selection = selection;
         this.fields = fields;
-        this.best = new TopItems<>(BY_RANK, selection.limit(), dropped -> {});
+        this.best = new TopItems<>(BY_RANK, selection.limit());
         boolean byKey = criteria.order() == Order.KEY;
         this.backwards = byKey && criteria.descending();
         this.matchesMax = byKey && selection.limit() < criteria.candidatesMax()

@@ -3,19 +3,17 @@ package io.kvorum.state.mvcc.index;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps the first {@code limit} items of a stable sort, in memory proportional to the limit. It collects about twice as many, sorts them
  * and drops the second half. Unlike a heap, that keeps ties in order, and takes linear time for input that is already sorted. One thread.
  */
-public final class TopItems<T> {
+final class TopItems<T> {
     private static final int SURPLUS_MIN = 16;
 
     private final Comparator<? super T> order;
     private final long limit;
-    private final Consumer<? super T> onDrop;
     private final List<T> items = new ArrayList<>();
     private @Nullable T cutoff;
 
@@ -23,15 +21,13 @@ public final class TopItems<T> {
      * Creates an empty collection.
      *
      * @param limit at least 1
-     * @param onDrop receives each item that is not kept
      */
-    public TopItems(Comparator<? super T> order, long limit, Consumer<? super T> onDrop) {
+    TopItems(Comparator<? super T> order, long limit) {
         this.order = order;
         this.limit = limit;
-        this.onDrop = onDrop;
     }
 
-    public void add(T item) {
+    void add(T item) {
         items.add(item);
         if (items.size() - limit >= Math.max(limit, SURPLUS_MIN)) {
             trim();
@@ -49,7 +45,7 @@ public final class TopItems<T> {
         return items.size();
     }
 
-    public List<T> sorted() {
+    List<T> sorted() {
         trim();
         return items;
     }
@@ -57,7 +53,7 @@ public final class TopItems<T> {
     private void trim() {
         items.sort(order);
         while (items.size() > limit) {
-            onDrop.accept(items.remove(items.size() - 1));
+            items.remove(items.size() - 1);
             cutoff = items.get(items.size() - 1);
         }
     }

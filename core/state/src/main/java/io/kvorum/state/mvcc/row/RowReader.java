@@ -14,6 +14,7 @@ import io.kvorum.state.mvcc.index.Selection;
 import io.kvorum.state.schema.EngineRows;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.ObjIntConsumer;
 import java.util.function.Predicate;
 
@@ -170,6 +171,16 @@ public final class RowReader implements PairFields {
                 index -> knownWithoutValue(selection, index, withLease, pending, found),
                 RowReader::stripped,
                 visitor);
+    }
+
+    /** Passes each published row to the meter and then to the action, in any order. Null if one is missing. */
+    public Boolean forEach(Selection selection, RowMeter meter, Consumer<ByteString> action) {
+        return allMatch(selection, true, null, row -> {
+            meter.expect(1);
+            meter.add(row.size());
+            action.accept(row);
+            return true;
+        });
     }
 
     /** See {@link io.kvorum.state.mvcc.ReadView#allMatch}. Returns null if a row is gone. */

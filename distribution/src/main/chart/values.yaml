@@ -51,6 +51,7 @@ journal:
   # Must differ between clusters that share a database. Empty selects the server's default.
   tablePrefix: ""
 
+# A member should have 1Gi of memory. The minimum for production is 512Mi.
 resources:
   requests:
     cpu: 500m

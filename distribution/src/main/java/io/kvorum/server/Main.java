@@ -20,6 +20,7 @@ import io.kvorum.server.peers.FounderBarrier;
 import io.kvorum.server.peers.RemovedMemberException;
 import io.kvorum.server.plugin.InstalledPlugins;
 import io.kvorum.server.runtime.MemberLoad;
+import io.kvorum.server.runtime.MemoryFloor;
 import io.kvorum.server.runtime.OldGeneration;
 import io.kvorum.server.runtime.ProcessMetrics;
 import io.kvorum.server.runtime.SystemClock;
@@ -192,7 +193,7 @@ public final class Main {
         ProcessEnd end = new ProcessEnd(systemd);
         CountDownLatch started = new CountDownLatch(1);
         OldGeneration.lookAfter(
-                started, () -> supervisor.member().map(Node::load).orElse(MemberLoad.NONE));
+                started, () -> supervisor.member().map(Node::load).orElse(MemberLoad.NONE), MemoryFloor::warnIfBelow);
         start(supervisor, configuration, systemd, () -> end.closeOnSignal(supervisor::member));
         started.countDown();
         try {

@@ -36,21 +36,26 @@ public final class OldGeneration {
 
     /** Like {@link #lookAfter}, for a command that works until it exits. */
     public static void lookAfterBusyProcess() {
-        lookAfter(new CountDownLatch(0), () -> new MemberLoad(System.nanoTime(), 0));
+        lookAfter(new CountDownLatch(0), () -> new MemberLoad(System.nanoTime(), 0), () -> {});
     }
 
-    /** Checks the old generation once a second, from when the member has started or is slow to start. Returns at once. */
-    public static void lookAfter(CountDownLatch started, Supplier<MemberLoad> load) {
-        Thread thread = new Thread(() -> new OldGeneration().run(started, load), "kvorum-heap");
+    /**
+     * Checks the old generation once a second, from when the member has started or is slow to start. Returns at once.
+     *
+     * @param firstCheck runs once before that, for other work that needs the management beans
+     */
+    public static void lookAfter(CountDownLatch started, Supplier<MemberLoad> load, Runnable firstCheck) {
+        Thread thread = new Thread(() -> new OldGeneration().run(started, load, firstCheck), "kvorum-heap");
         thread.setDaemon(true);
         thread.start();
     }
 
-    private void run(CountDownLatch started, Supplier<MemberLoad> load) {
+    private void run(CountDownLatch started, Supplier<MemberLoad> load, Runnable firstCheck) {
         try {
             started.await(SLOW_START_MILLISECONDS, TimeUnit.MILLISECONDS);
             // Loading the management beans would delay the first requests.
             TimeUnit.MILLISECONDS.sleep(INTERVAL_MILLISECONDS);
+            firstCheck.run();
             Optional<MemoryPoolMXBean> pool = ManagementFactory.getMemoryPoolMXBeans().stream()
                     .filter(candidate -> candidate.getName().equals(POOL))
                     .findFirst();

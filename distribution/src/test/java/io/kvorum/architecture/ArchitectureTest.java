@@ -51,6 +51,15 @@ final class ArchitectureTest {
         "io.kvorum.server", "io.kvorum.server.wiring..", "io.kvorum.server.preparation.."
     };
 
+    /** An embedded member has a memory budget instead. The exceptions derive it, or run only in a process of their own. */
+    @ArchTest
+    static final ArchRule limitsDoNotFollowTheHeapOfTheJvm = noClasses()
+            .that()
+            .haveNameNotMatching(
+                    ".*\\.(ConfigKey|PartSettings|HeapShare|BackgroundPreparation|WarmUp|MvccStore|RangeBuffer)")
+            .should()
+            .callMethod(Runtime.class, "maxMemory");
+
     @ArchTest
     static final ArchRule theSpiImportsTheJdkOnly = classes()
             .that()

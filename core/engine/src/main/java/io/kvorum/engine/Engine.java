@@ -60,6 +60,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 
 /**
  * One member's replicated key-value store: the machine for consensus to drive, and the services for transports to call.
@@ -211,6 +212,11 @@ public final class Engine {
     public void useStorageStack(StorageStack stack) {
         applier.allowApplyingAhead(stack.deferring);
         applier.allowWritingBehind(stack.writeBehind);
+    }
+
+    /** Counts the heap that the write-ahead log occupies. Any thread. */
+    public void countLog(LongSupplier heapBytes) {
+        core.memory.countLog(heapBytes);
     }
 
     /**

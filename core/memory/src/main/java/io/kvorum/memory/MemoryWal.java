@@ -110,6 +110,11 @@ final class MemoryWal implements WriteAheadLog {
     }
 
     @Override
+    public long heapBytes() {
+        return records.heapBytes();
+    }
+
+    @Override
     public void onSpace(Consumer<SpaceState> listener) {
         records.onSpace(listener);
     }

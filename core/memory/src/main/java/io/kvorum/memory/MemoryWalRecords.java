@@ -9,12 +9,15 @@ import java.util.function.Consumer;
 
 /** What a log in memory keeps from one opening to the next. One writer; any thread reads. */
 final class MemoryWalRecords {
+    /** The heap of a record apart from its payload. */
+    private static final int RECORD_BYTES = 100;
+
     /** The instance that is open; null if none is. */
     final AtomicReference<MemoryWal> owner = new AtomicReference<>();
 
     private final NavigableMap<Long, MemoryRecord> records = new ConcurrentSkipListMap<>();
     private final long bytesMax;
-    private long bytes;
+    private volatile long bytes;
     private volatile long firstLsn = 1;
     private volatile long appendedLsn;
     private SpaceState space = SpaceState.OK;
@@ -35,6 +38,10 @@ final class MemoryWalRecords {
     /** The least room for records of a size. */
     static long bytesFor(long recordBytes) {
         return 4 * recordBytes;
+    }
+
+    long heapBytes() {
+        return bytes + RECORD_BYTES * (appendedLsn + 1 - firstLsn);
     }
 
     long firstLsn() {

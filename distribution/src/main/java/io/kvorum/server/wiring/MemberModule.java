@@ -33,6 +33,7 @@ import io.kvorum.spi.runtime.NodeRuntime;
 import io.kvorum.spi.storage.StorageBackend;
 import io.kvorum.spi.storage.StorageFactory;
 import io.kvorum.spi.volume.Volumes;
+import io.kvorum.state.heap.HeapFraction;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -46,6 +47,7 @@ import java.util.function.Consumer;
  */
 final class MemberModule extends AbstractModule {
     private static final long APPLIED_AHEAD_BYTES_MAX = 64L << 20;
+    private static final long QUEUED_BYTES_MAX = 16L << 20;
 
     private final Configuration configuration;
     private final OpenResources resources;
@@ -99,10 +101,12 @@ final class MemberModule extends AbstractModule {
                 Engine.keyspaces(),
                 RequestSizes.commandBytes(configuration.get(MemberSettings.MAX_REQUEST_BYTES)));
         StorageBackend plugin = part.call(() -> factory.create(configuration.of(part), context));
-        long appliedAheadBytes = Math.min(
-                APPLIED_AHEAD_BYTES_MAX,
-                PartSettings.heapBytes(configuration.get(PartSettings.MEMORY_BUDGET_BYTES)) / 32);
-        return new StorageStack(plugin, runtime, appliedAheadBytes, appliedAheadBytes / 4);
+        long heap = PartSettings.heapBytes(configuration.get(PartSettings.MEMORY_BUDGET_BYTES));
+        return new StorageStack(
+                plugin,
+                runtime,
+                Math.min(APPLIED_AHEAD_BYTES_MAX, HeapFraction.APPLIED_AHEAD.of(heap)),
+                Math.min(QUEUED_BYTES_MAX, HeapFraction.QUEUED_FOR_STORAGE.of(heap)));
     }
 
     @Provides
@@ -165,7 +169,7 @@ final class MemberModule extends AbstractModule {
     @Singleton
     Consensus consensus(
             ConsensusParts parts, StorageBackend storage, PeerTransport peers, OwnHistory history, Engine engine) {
-        Consensus consensus = parts.create(storage, peers);
+        Consensus consensus = parts.create(storage, peers, log -> engine.countLog(log::heapBytes));
         if (!parts.allowsSecondLife()) {
             history.detectRepeatedRestore(consensus, engine::hasStarted);
         }

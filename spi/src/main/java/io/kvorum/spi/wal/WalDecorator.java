@@ -55,6 +55,11 @@ public class WalDecorator implements WriteAheadLog {
     }
 
     @Override
+    public long heapBytes() {
+        return log.heapBytes();
+    }
+
+    @Override
     public void onSpace(Consumer<SpaceState> listener) {
         log.onSpace(listener);
     }

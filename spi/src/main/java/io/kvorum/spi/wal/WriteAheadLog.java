@@ -71,6 +71,17 @@ public interface WriteAheadLog extends AutoCloseable {
     WalLimits limits();
 
     /**
+     * About how many bytes of heap the records occupy; 0 for a log on disk. The member counts them before it admits a large
+     * request to an in-memory storage. Any thread, also after
+     * {@link #close}; must not block.
+     *
+     * @since 1.17
+     */
+    default long heapBytes() {
+        return 0;
+    }
+
+    /**
      * Names the one who hears of space (WAL-8). Called at once with the present state, then at each change, from any
      * thread; must not block. One listener; a later call replaces it.
      */

@@ -2,11 +2,13 @@ package io.kvorum.engine.admission;
 
 import com.google.protobuf.MessageLite;
 import io.kvorum.api.RequestContext;
+import io.kvorum.api.answer.Header;
 import io.kvorum.api.error.ErrorCode;
 import io.kvorum.api.error.KvorumException;
 import io.kvorum.api.error.Retry;
 import io.kvorum.api.error.StatusCode;
 import io.kvorum.api.etcdserverpb.PutRequest;
+import io.kvorum.api.etcdserverpb.RangeRequest;
 import io.kvorum.api.etcdserverpb.RequestOp;
 import io.kvorum.api.etcdserverpb.TxnRequest;
 import io.kvorum.api.v2pb.AuthChangeRequest;
@@ -15,8 +17,12 @@ import io.kvorum.state.command.Operation;
 import io.kvorum.state.command.Operations;
 import io.kvorum.state.lease.LeaseMemory;
 import io.kvorum.state.mvcc.index.IndexMemory;
+import io.kvorum.state.mvcc.key.RevisionChanges;
+import io.kvorum.state.mvcc.row.RowMeter;
+import io.kvorum.state.txn.RangeQuery;
 import java.util.List;
 import java.util.Set;
+import java.util.function.ToLongFunction;
 
 /**
  * Rejects requests that would add to a state that has reached its memory limit. The decision precedes the log, because applying an entry
@@ -38,15 +44,39 @@ public record HeapCheck(StateMemory memory) {
             return 0;
         }
         if (memory.isFull()) {
-            // An earlier attempt with the same ID may have been applied.
-            throw context.retryId().isPresent()
-                    ? KvorumException.withText(StatusCode.UNAVAILABLE, memory.describeFull(), Retry.UNKNOWN_OUTCOME)
-                    : KvorumException.withText(StatusCode.RESOURCE_EXHAUSTED, memory.describeFull(), Retry.NEVER);
+            throw refusal(context, memory.describeFull());
         }
-        if (!memory.tryAdmit(bytes)) {
+        long copied = memory.state().storage().heapBytes() == 0 ? 0 : sum(request, this::copiedBytes);
+        if (!memory.tryAdmit(bytes + copied)) {
             throw new KvorumException(ErrorCode.TOO_MANY_REQUESTS);
         }
-        return bytes;
+        // A smaller copy exceeds the limit no more than a few ordinary puts can.
+        if (copied > RevisionChanges.BYTES_MAX && !memory.heapHoldsAdmitted()) {
+            memory.release(bytes + copied);
+            throw refusal(
+                    context,
+                    "the values that ignore_value would copy do not fit in the heap of the in-memory storage;"
+                            + " put fewer keys at once and compact in between, or restart the member with a larger heap");
+        }
+        return bytes + copied;
+    }
+
+    /** An earlier attempt with the same ID may have been applied. */
+    private static KvorumException refusal(RequestContext context, String text) {
+        return context.retryId().isPresent()
+                ? KvorumException.withText(StatusCode.UNAVAILABLE, text, Retry.UNKNOWN_OUTCOME)
+                : KvorumException.withText(StatusCode.RESOURCE_EXHAUSTED, text, Retry.NEVER);
+    }
+
+    /** Other values count as client memory until they are applied. Only for a storage in the heap, whose reads do not block. */
+    private long copiedBytes(PutRequest put) {
+        if (!put.getIgnoreValue()) {
+            return 0;
+        }
+        RangeRequest stored = RangeRequest.newBuilder().setKey(put.getKey()).build();
+        return new RangeQuery(memory.state().keys())
+                .range(stored, Header.EMPTY, RowMeter.NONE)
+                .encodedSize();
     }
 
     /** The request has been applied, or has failed. */
@@ -55,11 +85,8 @@ public record HeapCheck(StateMemory memory) {
     }
 
     private static long growth(Operation<?, ?> operation, MessageLite request) {
-        if (request instanceof PutRequest put) {
-            return growth(put);
-        }
-        if (request instanceof TxnRequest txn) {
-            return growth(txn);
+        if (request instanceof PutRequest || request instanceof TxnRequest) {
+            return sum(request, HeapCheck::growth);
         }
         if (operation.equals(Operations.LEASE_GRANT)) {
             return LeaseMemory.LEASE_BYTES;
@@ -75,17 +102,21 @@ public record HeapCheck(StateMemory memory) {
                 + (put.getLease() == 0 ? 0 : LeaseMemory.bytesOf(put.getKey()));
     }
 
-    private static long growth(TxnRequest txn) {
-        return Math.max(growth(txn.getSuccessList()), growth(txn.getFailureList()));
+    /** Adds up a request's puts; of a transaction, those of its larger branch. */
+    private static long sum(MessageLite request, ToLongFunction<PutRequest> size) {
+        if (request instanceof TxnRequest txn) {
+            return Math.max(sum(txn.getSuccessList(), size), sum(txn.getFailureList(), size));
+        }
+        return request instanceof PutRequest put ? size.applyAsLong(put) : 0;
     }
 
-    private static long growth(List<RequestOp> branch) {
+    private static long sum(List<RequestOp> branch, ToLongFunction<PutRequest> size) {
         long bytes = 0;
         for (RequestOp operation : branch) {
             if (operation.hasRequestPut()) {
-                bytes += growth(operation.getRequestPut());
+                bytes += size.applyAsLong(operation.getRequestPut());
             } else if (operation.hasRequestTxn()) {
-                bytes += growth(operation.getRequestTxn());
+                bytes += sum(operation.getRequestTxn(), size);
             }
         }
         return bytes;

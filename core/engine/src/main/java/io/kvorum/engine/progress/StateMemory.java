@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -42,6 +43,9 @@ public final class StateMemory implements Component {
     /** The state is nearly full when less than this part of the limit is free. */
     private static final int NEARLY_FULL_PARTS = 8;
 
+    /** In a small heap, the share is hardly larger than the limit, and a single request may then borrow from the clients' budget. */
+    private static final double SHARE_IN_LIMITS_MIN = 1.5;
+
     private static final long MESSAGE_BYTES = 200;
     /** A parsed user or role is about this many times as large as its encoding. */
     private static final long PARSING_FACTOR = 4;
@@ -51,6 +55,7 @@ public final class StateMemory implements Component {
 
     private final ReplicatedState state;
     private final Limit own;
+    private final long shareBytes;
     private final OlderPeers olderPeers;
     private final OlderMemory older;
     private final HeapPressure pressure;
@@ -58,6 +63,7 @@ public final class StateMemory implements Component {
     private final AtomicLong admitted = new AtomicLong();
     private final AtomicBoolean outdated = new AtomicBoolean(true);
     private volatile Limit limit;
+    private volatile LongSupplier logBytes = () -> 0;
     private volatile long indexBytes;
     private volatile long userBytes;
     private volatile long keptDeletionBytes;
@@ -72,6 +78,7 @@ public final class StateMemory implements Component {
         this.state = state;
         this.own = new Limit(config.member().id(), config.limits().stateMemoryBytes());
         this.pressure = new HeapPressure(config.limits(), state.keys().caches(), runtime.clientMemory());
+        this.shareBytes = config.limits().stateAndCacheBytes();
         this.olderPeers = new OlderPeers(own.member());
         this.older = new OlderMemory(state);
         this.limit = own;
@@ -102,6 +109,17 @@ public final class StateMemory implements Component {
                 + userBytes
                 + state.leases().heapBytes()
                 + state.storage().heapBytes();
+    }
+
+    /** The operator cannot shorten the log, so it counts neither towards the limit nor against the clients' budget. */
+    public void countLog(LongSupplier heapBytes) {
+        logBytes = heapBytes;
+    }
+
+    /** Whether the state's share of the heap holds an in-memory log and the admitted requests too. The share is scaled to the voter with the lowest limit. */
+    public boolean heapHoldsAdmitted() {
+        double limits = Math.max((double) shareBytes / own.bytes(), SHARE_IN_LIMITS_MIN);
+        return occupiedBytes() + logBytes.getAsLong() + admitted.get() <= limits * limit.bytes();
     }
 
     /** Rows that the operator cannot remove must not keep the state full, so they count only in part. */

@@ -20,8 +20,10 @@ import io.kvorum.spi.storage.StorageBackend;
 import io.kvorum.spi.volume.Volumes;
 import io.kvorum.spi.wal.WalFactory;
 import io.kvorum.spi.wal.WalOpener;
+import io.kvorum.spi.wal.WriteAheadLog;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -43,7 +45,7 @@ public record ConsensusParts(Configuration configuration, DataDirectory director
         return (ConsensusFactory) configuration.parts().consensus().factory();
     }
 
-    public Consensus create(StorageBackend storage, PeerTransport peers) {
+    public Consensus create(StorageBackend storage, PeerTransport peers, Consumer<WriteAheadLog> onLogOpened) {
         Part part = configuration.parts().consensus();
         Contexts.ForConsensus context = new Contexts.ForConsensus(
                 runtime,
@@ -54,7 +56,7 @@ public record ConsensusParts(Configuration configuration, DataDirectory director
                 configuration.get(ClusterSettings.INITIAL_ADVERTISE_PEER_URLS).urls(),
                 configuration.services(),
                 () -> directory.of("consensus"),
-                configuration.parts().wal().map(log -> opener(log, storage)),
+                configuration.parts().wal().map(log -> opener(log, storage, onLogOpened)),
                 Optional.of(peers).filter(used -> usesPeers()),
                 birth.identity().stage() != Stage.BEGUN,
                 () -> directory.beforeFirstPromise(birth.bootstrap()));
@@ -63,7 +65,7 @@ public record ConsensusParts(Configuration configuration, DataDirectory director
         return part.call(() -> factory().create(configuration.of(part), context));
     }
 
-    private WalOpener opener(Part part, StorageBackend storage) {
+    private WalOpener opener(Part part, StorageBackend storage, Consumer<WriteAheadLog> onOpened) {
         long recordBytes = RequestSizes.recordBytes(configuration.get(MemberSettings.MAX_REQUEST_BYTES));
         Path files = directory.of("wal");
         Contexts.ForWal context =
@@ -76,8 +78,13 @@ public record ConsensusParts(Configuration configuration, DataDirectory director
                         setting.text(),
                         setting.origin().place()));
         WalOpener opener = part.call(() -> ((WalFactory) part.factory()).create(configuration.of(part), context));
+        WalOpener observed = replay -> {
+            WriteAheadLog log = part.call(() -> opener.open(replay));
+            onOpened.accept(log);
+            return log;
+        };
         return new DurabilityCheck(
-                new TimedWalOpener(replay -> part.call(() -> opener.open(replay)), runtime),
+                new TimedWalOpener(observed, runtime),
                 part.name(),
                 storage,
                 configuration.parts().storage().name());

@@ -26,6 +26,7 @@ import io.kvorum.server.config.setting.UserSettings;
 import io.kvorum.server.directory.NodeIdentity;
 import io.kvorum.server.token.TokenOptions;
 import io.kvorum.server.token.TokenSetup;
+import io.kvorum.state.heap.HeapFraction;
 import java.time.Duration;
 
 /** Turns settings into what the engine is told; a 0 that means "the default" becomes the default. */
@@ -42,8 +43,7 @@ public final class EngineSettings {
         long rowCache = configuration.get(PartSettings.ROW_CACHE_BYTES);
         if (configuration.get(PartSettings.STORAGE).equals("memory")
                 && !configuration.isSet(PartSettings.ROW_CACHE_BYTES)) {
-            // Deleting all keys nearly doubles such a storage, and needs the room more than copies of its rows do.
-            rowCache = Math.min(rowCache, heap / 32);
+            rowCache = Math.min(rowCache, HeapFraction.ROW_CACHE_WITH_MEMORY_STORAGE.of(heap));
         }
         long quota = quotaBytes(configuration);
         long batch = configuration.get(TuningSettings.COMPACTION_BATCH_LIMIT);

@@ -1,6 +1,7 @@
 package io.kvorum.server.runtime;
 
 import io.kvorum.spi.runtime.MemoryBudget;
+import io.kvorum.state.heap.HeapFraction;
 
 /** What all clients of a node may make it keep at once, and how that is measured. */
 public final class ClientMemory {
@@ -9,11 +10,10 @@ public final class ClientMemory {
     /**
      * The budget of a node.
      *
-     * @param bytes as the operator has set it, or 0 for three eighths of the heap: the rest is for the key index, caches,
-     *     changes that were not flushed, and for garbage
+     * @param bytes as the operator has set it, or 0 for the default
      */
     public static MemoryBudget budget(long bytes, long heapBytes) {
-        return new MemoryBudget(bytes != 0 ? bytes : heapBytes / 8 * 3);
+        return new MemoryBudget(bytes != 0 ? bytes : HeapFraction.CLIENTS.of(heapBytes));
     }
 
     /** Registers the measurements with a node's runtime. */

@@ -98,7 +98,7 @@ class PeerConnectionsTest {
 
     @Test
     void peer1_urgentMessagesPassBulkOnesThatAreStuckAndTheirQueueIsBounded() throws IOException {
-        PeerSettings small = new PeerSettings(64 << 20, 1 << 20, 64 << 20);
+        PeerSettings small = new PeerSettings(64 << 20, 1 << 20, 64 << 20, 64 << 20);
         int frozenAfter = 2 << 20;
         try (TestMember two = TestMember.started(2, urlTwo);
                 Proxy proxy = new Proxy(urlTwo, Proxy.Fault.FREEZE, frozenAfter, 1);
@@ -147,7 +147,7 @@ class PeerConnectionsTest {
 
     @Test
     void aMessageThatIsTooLongIsDroppedAndTheNextOnesArrive() {
-        PeerSettings small = new PeerSettings(2 << 20, 64 << 20, 64 << 20);
+        PeerSettings small = new PeerSettings(2 << 20, 64 << 20, 64 << 20, 64 << 20);
         try (TestMember one = TestMember.started(1, TestMember.CLUSTER, "raft", small, urlOne);
                 TestMember two = TestMember.started(2, TestMember.CLUSTER, "raft", small, urlTwo)) {
             one.transport.setPeers(TestMember.membership(urlOne, urlTwo));

@@ -3,6 +3,7 @@ package io.kvorum.server.config.setting;
 import static io.kvorum.server.config.setting.SettingGroup.PARTS;
 
 import io.kvorum.spi.config.ConfigKey;
+import io.kvorum.state.heap.HeapFraction;
 import java.time.Duration;
 import java.util.List;
 
@@ -56,13 +57,17 @@ public final class PartSettings {
             .withCheck(bytes -> bytes == 0 || bytes >= MEMORY_BUDGET_LEAST, "must be 0 or at least 32m");
 
     public static final ConfigKey<Long> ROW_CACHE_BYTES = ConfigKey.heapBytes(
-            "row-cache-bytes", 32L << 20, 8, 0, 1L << 40, "Size of the cache for recently read or written values");
+            "row-cache-bytes",
+            32L << 20,
+            HeapFraction.ROW_CACHE.parts(),
+            0,
+            1L << 40,
+            "Size of the cache for recently read or written values");
 
-    /** Another third of the heap is needed for the second index while a snapshot is installed. */
     public static final ConfigKey<Long> STATE_MEMORY_BYTES = ConfigKey.heapBytes(
             "state-memory-bytes",
             1L << 40,
-            3,
+            HeapFraction.STATE.parts(),
             1L << 20,
             1L << 40,
             "Memory limit for the key index, leases, users and an in-memory storage, above which writes that add to them are rejected");
@@ -78,7 +83,7 @@ public final class PartSettings {
     public static final ConfigKey<Long> EXPORT_HISTORY_BYTES = ConfigKey.heapBytes(
             "export-history-bytes",
             128L << 20,
-            8,
+            HeapFraction.EXPORT_HISTORY.parts(),
             64L << 10,
             1L << 40,
             "Memory for entries that an exporter has not acknowledged; an exporter that falls further behind gets a snapshot");
@@ -90,7 +95,8 @@ public final class PartSettings {
                     0,
                     0,
                     1L << 40,
-                    "Memory limit for the requests and responses of all clients together; 0 means 3/8 of the heap."
+                    "Memory limit for the requests and responses of all clients together; 0 means "
+                            + HeapFraction.CLIENTS.text() + " of the heap."
                             + " Watch events have an additional budget.")
             .withReplacement(
                     bytes -> bytes > 0 ? Math.max(bytes, CLIENT_MEMORY_LEAST) : bytes, "requests need at least 1 MiB");

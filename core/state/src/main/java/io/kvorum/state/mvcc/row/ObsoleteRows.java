@@ -1,6 +1,7 @@
 package io.kvorum.state.mvcc.row;
 
 import io.kvorum.spi.Bytes;
+import io.kvorum.state.heap.HeapFraction;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.TreeMap;
@@ -13,9 +14,6 @@ import java.util.function.Consumer;
 public final class ObsoleteRows {
     /** A larger buffer would hardly save page writes. */
     private static final long BYTES_MAX = 64L << 20;
-
-    /** The index releases nothing while the keys of a large deletion remain in it, so the buffer needs room of its own. */
-    private static final int HEAP_PARTS = 32;
 
     /** Each bucket of 4,096 revisions is sorted separately, so that no single sort holds up writes. */
     private static final int BUCKET_SHIFT = 12;
@@ -48,7 +46,7 @@ public final class ObsoleteRows {
 
     /** Whether the rows should be taken before more are added, in a member that may use {@code heapBytes}. */
     public boolean isFull(long heapBytes) {
-        return bytes() >= Math.min(BYTES_MAX, heapBytes / HEAP_PARTS);
+        return bytes() >= Math.min(BYTES_MAX, HeapFraction.COMPACTION.of(heapBytes));
     }
 
     /** An estimate of the heap that the rows take. */

@@ -31,9 +31,6 @@ public final class PeerListener {
     private static final int CALLS_PER_CONNECTION_MAX = 8_192;
     private static final long CLOSE_SECONDS = 5;
 
-    /** Messages under way may take so little of the heap. */
-    private static final int HEAP_PART = 16;
-
     private final PeerEnvironment environment;
     private final List<PeerAddress> addresses;
     private Server server;
@@ -118,7 +115,7 @@ public final class PeerListener {
 
     /** One message of full length fits in any case. */
     private long arrivingBytesMax() {
-        return environment.settings().messageBytesMax() + Runtime.getRuntime().maxMemory() / HEAP_PART;
+        return environment.settings().messageBytesMax() + environment.settings().arrivingBytesMax();
     }
 
     private String urls() {

@@ -10,8 +10,10 @@ import java.util.List;
  * @param messageBytesMax longest message; longer ones are dropped by the sender and not read by the receiver
  * @param queueBytesMax bulk messages that wait for one member; beyond, they are dropped
  * @param snapshotBytesPerSecond limit of all snapshots that this member sends; 0 leaves it to their sources
+ * @param arrivingBytesMax partially received messages, in addition to one of the maximum size
  */
-public record PeerSettings(int messageBytesMax, long queueBytesMax, long snapshotBytesPerSecond) {
+public record PeerSettings(
+        int messageBytesMax, long queueBytesMax, long snapshotBytesPerSecond, long arrivingBytesMax) {
     private static final long MEBIBYTE = 1024 * 1024;
 
     public static final ConfigKey<Long> MESSAGE_BYTES_MAX = ConfigKey.bytes(
@@ -37,13 +39,22 @@ public record PeerSettings(int messageBytesMax, long queueBytesMax, long snapsho
                             + " between 64 MiB/s and 1 GiB/s depending on write latency, and other consensus plug-ins send 64 MiB/s.")
             .withCheck(rate -> rate == 0 || rate >= 64 * 1024, "must be 0 or at least 65536");
 
+    private static final ConfigKey<Long> ARRIVING_BYTES_MAX = ConfigKey.heapBytes(
+            "arriving-bytes-max",
+            1L << 40,
+            16,
+            0,
+            1L << 40,
+            "Memory limit for partially received messages, in addition to one message of the maximum size");
+
     public static final List<ConfigKey<?>> KEYS =
-            List.of(MESSAGE_BYTES_MAX, QUEUE_BYTES_MAX, SNAPSHOT_BYTES_PER_SECOND);
+            List.of(MESSAGE_BYTES_MAX, QUEUE_BYTES_MAX, SNAPSHOT_BYTES_PER_SECOND, ARRIVING_BYTES_MAX);
 
     public static PeerSettings of(Config config) {
         return new PeerSettings(
                 config.get(MESSAGE_BYTES_MAX).intValue(),
                 config.get(QUEUE_BYTES_MAX),
-                config.get(SNAPSHOT_BYTES_PER_SECOND));
+                config.get(SNAPSHOT_BYTES_PER_SECOND),
+                config.get(ARRIVING_BYTES_MAX));
     }
 }

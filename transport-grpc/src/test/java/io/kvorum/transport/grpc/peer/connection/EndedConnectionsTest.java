@@ -72,7 +72,7 @@ final class EndedConnectionsTest {
     private PeerConnections connections(PeerEventLoops loops) {
         FixedPeerContext context = new FixedPeerContext(runtime, new MemberId(1), 1, "raft", List.of());
         return new PeerConnections(
-                new PeerSettings(BYTES, BYTES, BYTES),
+                new PeerSettings(BYTES, BYTES, BYTES, BYTES),
                 loops,
                 new PeerSecurity(context),
                 new OwnAddress(context),

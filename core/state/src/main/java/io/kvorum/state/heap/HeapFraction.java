@@ -1,0 +1,48 @@
+package io.kvorum.state.heap;
+
+/**
+ * The fractions of a member's heap that the server's limits default to. They add up to more than the heap, because they are hardly ever
+ * reached together. A plug-in declares its own with {@code ConfigKey.heapBytes}; the manual lists both kinds.
+ */
+public enum HeapFraction {
+    /** Another third is needed for the second index while a snapshot is installed. */
+    STATE(1, 3),
+    ROW_CACHE(1, 8),
+    /** Deleting all keys nearly doubles an in-memory storage, which needs the room more than copies of its rows do. */
+    ROW_CACHE_WITH_MEMORY_STORAGE(1, 32),
+    /** Clients and write buffers need the other half. */
+    STATE_AND_ROW_CACHE(1, 2),
+    /** An in-memory storage is part of the state, and has no write buffers. */
+    STATE_AND_ROW_CACHE_WITH_MEMORY_STORAGE(2, 3),
+    CLIENTS(3, 8),
+    EXPORT_HISTORY(1, 8),
+    /** The index releases nothing while the keys of a large deletion remain in it, so a compaction needs room of its own. */
+    COMPACTION(1, 32),
+    APPLIED_AHEAD(1, 32),
+    QUEUED_FOR_STORAGE(1, 128);
+
+    private final int numerator;
+    private final int denominator;
+
+    HeapFraction(int numerator, int denominator) {
+        this.numerator = numerator;
+        this.denominator = denominator;
+    }
+
+    /** This fraction of a member's heap, which is its memory budget or else the JVM's maximum. */
+    public long of(long heapBytes) {
+        return heapBytes / denominator * numerator;
+    }
+
+    /** The number of such fractions in the heap, as {@code ConfigKey.heapBytes} takes it. */
+    public int parts() {
+        if (numerator != 1) {
+            throw new IllegalStateException(this + " does not divide the heap into equal parts");
+        }
+        return denominator;
+    }
+
+    public String text() {
+        return numerator + "/" + denominator;
+    }
+}

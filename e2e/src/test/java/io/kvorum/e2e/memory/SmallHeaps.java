@@ -77,9 +77,11 @@ final class SmallHeaps {
         keys.put(client, 1_000);
     }
 
-    static ServerProcess start(Path directory, String storage, int heapMebibytes) {
+    static ServerProcess start(Path directory, String storage, int heapMebibytes, String... javaOptions) {
         return ServerProcess.in(directory, flags(storage))
-                .variable("KVORUM_JAVA_OPTS", LargeRevisionsIT.javaOptions(heapMebibytes))
+                .variable(
+                        "KVORUM_JAVA_OPTS",
+                        LargeRevisionsIT.javaOptions(heapMebibytes) + " " + String.join(" ", javaOptions))
                 .start();
     }
 

@@ -51,6 +51,7 @@ import io.kvorum.state.cluster.ClusterState;
 import io.kvorum.state.cluster.Feature;
 import io.kvorum.state.command.Command;
 import io.kvorum.state.part.ReplicatedPart;
+import io.kvorum.state.v2.NodeKind;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -59,6 +60,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 
 /**
  * One member's replicated key-value store: the machine for consensus to drive, and the services for transports to call.
@@ -210,6 +212,11 @@ public final class Engine {
     public void useStorageStack(StorageStack stack) {
         applier.allowApplyingAhead(stack.deferring);
         applier.allowWritingBehind(stack.writeBehind);
+    }
+
+    /** Counts the heap that the write-ahead log occupies. Any thread. */
+    public void countLog(LongSupplier heapBytes) {
+        core.memory.countLog(heapBytes);
     }
 
     /**
@@ -382,6 +389,11 @@ public final class Engine {
         return context.userV2()
                 .map(user -> core.state.usersV2().areAsked() ? user : "")
                 .orElseGet(() -> core.callers.nameOf(context));
+    }
+
+    /** What this member has at a path of the v2 API. Any thread. */
+    public NodeKind kindOfV2(String path) {
+        return core.state.keysV2().kindAt(path);
     }
 
     /** Identifies the callers of RPCs. */

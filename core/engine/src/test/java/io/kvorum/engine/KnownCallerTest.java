@@ -42,7 +42,7 @@ final class KnownCallerTest {
         X509Certificate certificate =
                 new TestAuthority("authority").issue(SERVICE_USER).certificate();
 
-        put(new KnownContext(EngineWorld.CALLER, KnownCaller.ofService("queue")));
+        put(new KnownContext(EngineWorld.CALLER, KnownCaller.ofService("queue", (user, error) -> {})));
 
         assertThatThrownBy(() -> world.as(SERVICE_USER)).hasMessage(ErrorCode.PASSWORD_FOR_NO_PASSWORD_USER.text());
         assertRefused(
@@ -59,7 +59,8 @@ final class KnownCallerTest {
     void svc9_aServiceIsALocalUserInTheLogSoThatOlderMembersApplyItsCommands() {
         world.enable();
 
-        Caller caller = callers.identify(new KnownContext(EngineWorld.CALLER, KnownCaller.ofService("queue")));
+        Caller caller = callers.identify(
+                new KnownContext(EngineWorld.CALLER, KnownCaller.ofService("queue", (user, error) -> {})));
 
         assertThat(caller)
                 .isEqualTo(new Caller(

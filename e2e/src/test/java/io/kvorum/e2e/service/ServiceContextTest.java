@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.StringValue;
+import io.kvorum.api.Kv;
 import io.kvorum.api.Reply;
 import io.kvorum.api.RequestContext;
 import io.kvorum.api.Sink;
@@ -211,6 +212,23 @@ final class ServiceContextTest {
         });
         onThreadOf(second, () -> "the previous task has run");
 
+        assertThat(Http.metric(member.member().clientEndpoint(), failures)).isEqualTo(before + 1);
+    }
+
+    @Test
+    void svc9_aDeniedStreamOfBackgroundWorkCountsToo() {
+        String failures = "kvorum_service_failures_total.*second.*";
+        long before = Http.metric(member.member().clientEndpoint(), failures);
+        CompletableFuture<Object> end = new CompletableFuture<>();
+        second.services
+                .find(Kv.class)
+                .orElseThrow()
+                .rangeStream(
+                        second.context.ownContext(),
+                        RangeRequest.newBuilder().setKey(KEY.getValueBytes()).build(),
+                        Sink.of(end::complete, () -> {}, end::complete));
+
+        assertThat(Await.result(end)).asString().contains("permission denied");
         assertThat(Http.metric(member.member().clientEndpoint(), failures)).isEqualTo(before + 1);
     }
 

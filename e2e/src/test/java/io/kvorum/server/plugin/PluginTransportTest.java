@@ -184,7 +184,7 @@ final class PluginTransportTest {
     @Test
     void aServiceWithoutAUserStillGrantsLeases() {
         enableAuthentication();
-        RequestContext service = new KnownContext(newCall(), KnownCaller.ofService("counter"));
+        RequestContext service = new KnownContext(newCall(), KnownCaller.ofService("counter", (user, error) -> {}));
 
         assertThat(call(service, LeaseGrantRequest.newBuilder().setTTL(60).build()))
                 .isInstanceOf(LeaseGrantResponse.class);

@@ -7,7 +7,7 @@ import io.kvorum.api.error.ErrorCode;
 import io.kvorum.api.error.KvorumException;
 import io.kvorum.state.access.AuthView;
 import io.kvorum.state.access.Caller;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 
 /**
  * An identity that this member vouches for instead of a credential: the caller of a plug-in's service, the service itself, or a transport. It travels
@@ -31,48 +31,61 @@ public final class KnownCaller {
     /** Wall-clock time. */
     final long expiresMilliseconds;
 
-    /** Null unless this is a transport's identity. */
-    private final Consumer<String> onTransportDenied;
+    private final boolean transport;
+
+    /** Null unless this is a plug-in's own identity. */
+    private final BiConsumer<String, KvorumException> onDenied;
 
     private KnownCaller(Caller caller, ByteString passwordHash, long expiresMilliseconds) {
-        this(caller, passwordHash, expiresMilliseconds, null);
+        this(caller, passwordHash, expiresMilliseconds, false, null);
     }
 
     private KnownCaller(
-            Caller caller, ByteString passwordHash, long expiresMilliseconds, Consumer<String> onTransportDenied) {
-        this.onTransportDenied = onTransportDenied;
+            Caller caller,
+            ByteString passwordHash,
+            long expiresMilliseconds,
+            boolean transport,
+            BiConsumer<String, KvorumException> onDenied) {
+        this.transport = transport;
+        this.onDenied = onDenied;
         this.caller = caller;
         this.passwordHash = passwordHash;
         this.expiresMilliseconds = expiresMilliseconds;
     }
 
     /** The identity for a service's own work. Its commands are those of any local user, so every release can apply them. */
-    public static KnownCaller ofService(String service) {
-        return new KnownCaller(new Caller(SERVICE_PREFIX + service, 0), null, Long.MAX_VALUE);
+    public static KnownCaller ofService(String service, BiConsumer<String, KvorumException> onDenied) {
+        return new KnownCaller(new Caller(SERVICE_PREFIX + service, 0), null, Long.MAX_VALUE, false, onDenied);
     }
 
     /**
      * The identity that a transport lends to its clients. The name is under the prefix of services, because a new reserved prefix would
      * lock out existing users.
      *
-     * @param onDenied gets the user's name whenever it lacks a permission; any thread
+     * @param onDenied gets the user's name and the error whenever it lacks a permission, as for a service; any thread
      */
-    public static KnownCaller ofTransport(String transport, Consumer<String> onDenied) {
+    public static KnownCaller ofTransport(String transport, BiConsumer<String, KvorumException> onDenied) {
         return new KnownCaller(
-                new Caller(SERVICE_PREFIX + "transport/" + transport, 0), null, Long.MAX_VALUE, onDenied);
+                new Caller(SERVICE_PREFIX + "transport/" + transport, 0), null, Long.MAX_VALUE, true, onDenied);
     }
 
     /** Whether a call has a transport's identity. */
     public static boolean isTransport(RequestContext context) {
         KnownCaller known = in(context);
-        return known != null && known.onTransportDenied != null;
+        return known != null && known.transport;
     }
 
-    /** Tells a transport that a call with its identity was denied. Ignores other errors and callers. */
+    /** Whether a call has the own identity of a service or a transport. */
+    public static boolean isPlugin(RequestContext context) {
+        KnownCaller known = in(context);
+        return known != null && known.onDenied != null;
+    }
+
+    /** Tells a plug-in's host that a call with its own identity was denied. Ignores other errors and callers. */
     public static void reportDenial(RequestContext context, KvorumException error) {
-        if (error.is(ErrorCode.PERMISSION_DENIED) && isTransport(context)) {
+        if (error.is(ErrorCode.PERMISSION_DENIED) && isPlugin(context)) {
             KnownCaller known = in(context);
-            known.onTransportDenied.accept(known.user());
+            known.onDenied.accept(known.user(), error);
         }
     }
 

@@ -8,12 +8,12 @@ import io.kvorum.engine.auth.Callers;
 import io.kvorum.engine.auth.KnownCaller;
 import java.util.function.Consumer;
 
-/** Reports the denied calls with a transport's identity. It follows the interceptors, whose refusals no role would prevent. */
+/** Reports the denied calls with a plug-in's own identity. It follows the interceptors, whose refusals no role would prevent. */
 public record DenialReports(Callers callers) implements Filter {
     @Override
     public <Q extends MessageLite, A> void apply(Invocation<Q, A> call) {
         RequestContext context = call.context();
-        if (!KnownCaller.isTransport(context) || !callers.areAsked()) {
+        if (!KnownCaller.isPlugin(context) || !callers.areAsked()) {
             call.proceed();
             return;
         }

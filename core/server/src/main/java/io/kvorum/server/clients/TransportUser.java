@@ -14,7 +14,7 @@ final class TransportUser {
 
     static KnownCaller of(String transport, Clock clock) {
         LogThrottle throttle = new LogThrottle(clock::nanoseconds);
-        return KnownCaller.ofTransport(transport, user -> {
+        return KnownCaller.ofTransport(transport, (user, error) -> {
             if (throttle.isDue(transport)) {
                 LOG.warn(
                         "the client transport \"{}\" lacks a permission for a request; if its clients should have it, add the user {} with --no-password, and grant it a role",

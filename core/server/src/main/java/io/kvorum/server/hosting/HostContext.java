@@ -37,7 +37,7 @@ final class HostContext implements ServiceContext, AutoCloseable {
 
     /** @param builtIn the member's own RPCs, behind its interceptors */
     HostContext(ServiceLane lane, ThreadedNodeRuntime runtime, Engine engine, Calls builtIn) {
-        KnownCaller own = KnownCaller.ofService(lane.name);
+        KnownCaller own = KnownCaller.ofService(lane.name, lane.failures::onOwnUserDenied);
         this.lane = lane;
         this.runtime = new ServiceRuntime(
                 runtime,
@@ -45,7 +45,7 @@ final class HostContext implements ServiceContext, AutoCloseable {
                         "the service \"" + lane.name + "\"", this::computeGauges, lane.failures::count));
         this.engine = engine;
         this.duty = engine.responsibility().add(lane.name);
-        this.innerCalls = new InnerCalls(lane, own);
+        this.innerCalls = new InnerCalls(lane);
         this.services = builtIn.behind(innerCalls).services().build().withFallback(() -> allServices);
         // The token proves nothing. It is there for services that tell their callers apart by their tokens.
         this.ownContext = new KnownContext(

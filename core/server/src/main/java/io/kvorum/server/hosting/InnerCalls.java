@@ -3,9 +3,6 @@ package io.kvorum.server.hosting;
 import com.google.protobuf.MessageLite;
 import io.kvorum.api.Reply;
 import io.kvorum.api.Sink;
-import io.kvorum.api.error.ErrorCode;
-import io.kvorum.api.error.KvorumException;
-import io.kvorum.engine.auth.KnownCaller;
 import io.kvorum.engine.call.EndableStream;
 import io.kvorum.engine.call.Filter;
 import io.kvorum.engine.call.HeldStream;
@@ -15,12 +12,9 @@ import io.kvorum.engine.call.Route;
 /** The first filter of the calls that a service makes. Their responses come on its lane, and never on the thread that applies the log. */
 final class InnerCalls implements Filter {
     private final ServiceLane lane;
-    private final KnownCaller own;
 
-    /** @param own the identity of the service's background work */
-    InnerCalls(ServiceLane lane, KnownCaller own) {
+    InnerCalls(ServiceLane lane) {
         this.lane = lane;
-        this.own = own;
     }
 
     @Override
@@ -34,10 +28,7 @@ final class InnerCalls implements Filter {
                     inner,
                     Reply.of(
                             response -> inner.finish(() -> reply.complete(response)),
-                            error -> inner.finish(() -> {
-                                warnIfOwnUserIsDenied(inner, error);
-                                reply.fail(error);
-                            })));
+                            error -> inner.finish(() -> reply.fail(error))));
             return;
         }
         if (call.kind() == Route.Kind.BIDIRECTIONAL) {
@@ -50,11 +41,5 @@ final class InnerCalls implements Filter {
         }
         Sink<A> sink = new LaneSink<>(call.sink(), outer::execute);
         call.proceed(inner, new EndableStream<>(inner, sink, error -> inner.unlink()));
-    }
-
-    private void warnIfOwnUserIsDenied(ServiceCall call, KvorumException error) {
-        if (error.is(ErrorCode.PERMISSION_DENIED) && own.equals(call.knownCaller())) {
-            lane.failures.onOwnUserDenied(own.user(), error);
-        }
     }
 }

@@ -76,8 +76,8 @@ final class ServiceFailures {
     }
 
     void onOwnUserDenied(String user, KvorumException denial) {
-        denials.add(denial);
-        if (isDue(user)) {
+        // A denial passes the filters again if it ends an outer call.
+        if (denials.add(denial) && isDue(user)) {
             LOG.warn(
                     "the service \"{}\" lacks a permission for its background work; add the user {} with --no-password, and grant it a role",
                     name,

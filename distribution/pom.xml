@@ -235,30 +235,6 @@
           </execution>
         </executions>
       </plugin>
-      <!-- Records the commit. The file stays empty without Git or outside a clone, unless -Dkvorum.commit names one -->
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-antrun-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>commit</id>
-            <phase>process-resources</phase>
-            <goals>
-              <goal>run</goal>
-            </goals>
-            <configuration>
-              <target>
-                <exec executable="git" dir="${project.basedir}/.." failifexecutionfails="false" outputproperty="kvorum.commit"
-                      errorproperty="git.error" resultproperty="git.status">
-                  <arg line="--git-dir=.git describe --always --dirty --abbrev=12 --exclude=*"/>
-                </exec>
-                <property name="kvorum.commit" value=""/>
-                <echo file="${project.build.outputDirectory}/META-INF/kvorum/commit.txt" message="${kvorum.commit}"/>
-              </target>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
       <!-- Pages for man, from the words that commands and settings have for themselves -->
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
@@ -333,6 +309,31 @@
                 <descriptor>src/main/assembly/archive.xml</descriptor>
               </descriptors>
               <attach>true</attach>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <!-- Records the commit. The file stays empty without Git or outside a clone, unless -Dkvorum.commit names one.
+           Declared after the assembly, because the profile "image" adds an execution that needs the assembled directory -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>commit</id>
+            <phase>process-resources</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <exec executable="git" dir="${project.basedir}/.." failifexecutionfails="false" outputproperty="kvorum.commit"
+                      errorproperty="git.error" resultproperty="git.status">
+                  <arg line="--git-dir=.git describe --always --dirty --abbrev=12 --exclude=*"/>
+                </exec>
+                <property name="kvorum.commit" value=""/>
+                <echo file="${project.build.outputDirectory}/META-INF/kvorum/commit.txt" message="${kvorum.commit}"/>
+              </target>
             </configuration>
           </execution>
         </executions>

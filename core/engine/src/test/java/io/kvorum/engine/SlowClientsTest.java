@@ -125,7 +125,7 @@ final class SlowClientsTest {
         keys.compact(keys.revision());
         world.run(Duration.ofSeconds(1));
 
-        IntStream.range(0, 60)
+        IntStream.range(0, 120)
                 .mapToObj(i ->
                         world.begin(keys.kv()::put, KeyCalls.putting("k", VALUE).build(), EngineWorld.CALLER))
                 .toList()
@@ -182,7 +182,7 @@ final class SlowClientsTest {
     void aDownloadDoesNotPayForAnOlderOne() {
         start(Limit.DISK, 1);
         StreamAnswers<SnapshotResponse> older = download();
-        rewrite(6);
+        rewrite(10);
         StreamAnswers<SnapshotResponse> newer = download();
         rewrite(3);
         readAll(newer);

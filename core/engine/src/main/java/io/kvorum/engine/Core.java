@@ -127,7 +127,7 @@ final class Core {
                 usableDiskBytes,
                 () -> state.cluster().view().voters().size() <= 1,
                 state.keys()::finishedCompactRevision);
-        this.holds = new Holds(runtime, config.limits(), state, space, memory);
+        this.holds = new Holds(runtime, applyLane, config.limits(), state, space, memory);
         this.readLanes = new ReadLanes(runtime);
     }
 

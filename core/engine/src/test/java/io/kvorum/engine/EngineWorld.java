@@ -287,6 +287,17 @@ final class EngineWorld {
         return config(config.member().id(), config.member().serverVersion(), true, bytes, HistoryRetention.ALL);
     }
 
+    static EngineConfig withLimits(EngineConfig config, Limits limits) {
+        return new EngineConfig(
+                config.member(),
+                config.timing(),
+                limits,
+                config.compaction(),
+                config.reconfiguration(),
+                config.authentication(),
+                config.upkeep());
+    }
+
     /** The same settings, but with other care. */
     static EngineConfig withUpkeep(EngineConfig config, Upkeep upkeep) {
         return new EngineConfig(

@@ -10,22 +10,19 @@ import io.kvorum.api.answer.RangeStreamAnswer;
 import io.kvorum.api.answer.WatchAnswer;
 import io.kvorum.api.error.ErrorCode;
 import io.kvorum.api.error.StatusCode;
+import io.kvorum.api.etcdserverpb.CompactionRequest;
 import io.kvorum.api.etcdserverpb.SnapshotRequest;
 import io.kvorum.api.etcdserverpb.SnapshotResponse;
+import io.kvorum.api.etcdserverpb.TxnRequest;
 import io.kvorum.api.etcdserverpb.WatchRequest;
 import io.kvorum.engine.config.EngineConfig;
 import io.kvorum.engine.config.Limits;
 import io.kvorum.engine.export.ExportSettings;
 import io.kvorum.memory.MemoryPlugin;
 import io.kvorum.spi.MemberId;
-import io.kvorum.spi.config.Config;
 import io.kvorum.spi.export.ExportSnapshot;
 import io.kvorum.spi.export.SnapshotReason;
-import io.kvorum.spi.storage.StorageBackend;
-import io.kvorum.spi.storage.StorageContext;
-import io.kvorum.spi.storage.StorageDecorator;
 import io.kvorum.spi.storage.StorageFactory;
-import io.kvorum.spi.storage.StorageLimits;
 import io.kvorum.state.mvcc.CheckpointFiles;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -45,7 +42,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 final class SlowClientsTest {
     private static final long LIMIT_BYTES = 16 << 20;
-    private static final long DISK_RESERVE_BYTES = 64 << 20;
     private static final String VALUE = "v".repeat(100_000);
 
     /** Each round writes a megabyte. */
@@ -66,7 +62,7 @@ final class SlowClientsTest {
     private EngineWorld world;
     private KeyCalls keys;
     private Limit limit;
-    private long diskBytes = DISK_RESERVE_BYTES + LIMIT_BYTES;
+    private long diskBytes = RowsOnDisk.RESERVE_BYTES + LIMIT_BYTES;
 
     @ParameterizedTest
     @CsvSource({"QUOTA, 1", "QUOTA, 2", "DISK, 1", "DISK, 2", "MEMORY, 1", "MEMORY, 2"})
@@ -89,10 +85,7 @@ final class SlowClientsTest {
         rewrite(rounds);
 
         assertThat(isWatcherCompacted()).isFalse();
-        assertThat(watcher.elements.stream()
-                        .mapToInt(one -> one.toMessage().getEventsCount())
-                        .sum())
-                .isEqualTo(BACKLOG + 10 * rounds);
+        assertThat(eventCount()).isEqualTo(BACKLOG + 10 * rounds);
     }
 
     @Test
@@ -104,6 +97,58 @@ final class SlowClientsTest {
         world.run(Duration.ofSeconds(2));
 
         assertThat(isWatcherCompacted()).isFalse();
+    }
+
+    /** At the memory limit, writes are rejected until the history is removed, so only a watcher that reads promptly survives. */
+    @ParameterizedTest
+    @CsvSource({"QUOTA, 98, 20", "QUOTA, 100, 20", "MEMORY, 100, 2"})
+    void aWatcherInSyncGetsTheDeletionThatEmptiesAFullStore(Limit tight, int percent, int readingSeconds) {
+        start(tight, 1);
+        keys.put("another", "");
+        int count = fill(percent);
+        watcher.room = 1;
+        world.node(1)
+                .service(Watch.class)
+                .open(EngineWorld.CALLER, watcher)
+                .request(WatchRequest.newBuilder()
+                        .setCreateRequest(WatchedMember.ofPrefix("k").setFragment(true))
+                        .build());
+        world.simulation.settle();
+        world.call(
+                keys.kv()::deleteRange,
+                KeyCalls.deleting("k").setRangeEnd(KeyCalls.ALL_AFTER).build());
+        // A compaction keeps the deletions of its own revision.
+        keys.compact(keys.delete("another").getHeader().getRevision());
+        for (int second = 0; second < readingSeconds; second++) {
+            world.run(Duration.ofSeconds(1));
+            watcher.read(1 + second / 5);
+        }
+
+        assertThat(isWatcherCompacted()).isFalse();
+        assertThat(eventCount()).isEqualTo(count);
+    }
+
+    @Test
+    void aPhysicalCompactionOfAFullStoreOutwaitsAReadingWatcherWithinEtcdctlsTimeout() {
+        start(Limit.QUOTA, 1);
+        watch(1);
+        IntStream.range(0, 164).forEach(i -> keys.put("k", VALUE));
+        EngineWorld.Answer<?> compaction = world.begin(
+                keys.kv()::compact,
+                CompactionRequest.newBuilder()
+                        .setRevision(keys.revision())
+                        .setPhysical(true)
+                        .build(),
+                EngineWorld.CALLER);
+        List<Boolean> finished = new ArrayList<>();
+        for (int second = 0; second < 4; second++) {
+            watcher.read(watcher.elements.size() + 1);
+            world.run(Duration.ofSeconds(1));
+            finished.add(compaction.isOver());
+        }
+
+        assertThat(finished).startsWith(false, false).endsWith(true);
+        assertThat(isWatcherCompacted()).isTrue();
     }
 
     @Test
@@ -145,7 +190,7 @@ final class SlowClientsTest {
         start(Limit.DISK, 1);
         watch(1);
         rewrite(4);
-        diskBytes = DISK_RESERVE_BYTES;
+        diskBytes = RowsOnDisk.RESERVE_BYTES;
         world.run(Duration.ofSeconds(1));
 
         assertThat(isWatcherCompacted()).isTrue();
@@ -258,7 +303,7 @@ final class SlowClientsTest {
         world = EngineWorld.of(members, config -> config, 0);
         keys = new KeyCalls(world, members);
         if (tight == Limit.DISK) {
-            world.usableDiskBytes = storage -> diskBytes - storage.stats().onDisk();
+            world.usableDiskBytes = rows -> diskBytes - rows.stats().onDisk();
         }
         world.beforeStart = node -> node.engine()
                 .export(
@@ -267,8 +312,10 @@ final class SlowClientsTest {
                                 64 << 20,
                                 CheckpointFiles.inMemory().full()),
                         node.peers());
+        StorageFactory storage =
+                tight == Limit.MEMORY ? new MemoryPlugin().storageFactories().get(0) : new RowsOnDisk(stats -> stats);
         for (int id = 1; id <= members; id++) {
-            world.start(new MemberId(id), this::withLimit, new Storage(), List.of());
+            world.start(new MemberId(id), this::withLimit, storage, List.of());
         }
         world.run(Duration.ofSeconds(6));
         exporter.snapshots.forEach(ExportSnapshot::close);
@@ -277,14 +324,7 @@ final class SlowClientsTest {
     private EngineConfig withLimit(EngineConfig config) {
         long quota = limit == Limit.QUOTA ? LIMIT_BYTES : Limits.NO_QUOTA;
         long memory = limit == Limit.MEMORY ? LIMIT_BYTES : Long.MAX_VALUE;
-        return new EngineConfig(
-                config.member(),
-                config.timing(),
-                new Limits(1 << 20, 128, quota, 0, memory),
-                config.compaction(),
-                config.reconfiguration(),
-                config.authentication(),
-                config.upkeep());
+        return EngineWorld.withLimits(config, new Limits(1 << 20, 128, quota, 0, memory));
     }
 
     /** Writes without compacting, and fails if a write is rejected. */
@@ -293,6 +333,26 @@ final class SlowClientsTest {
         for (int i = 0; i < count; i++) {
             putSlowly("k" + (first + i));
         }
+    }
+
+    /** Creates keys whose deletion has more events than a watch stream buffers, and returns their number. */
+    private int fill(int percent) {
+        Core core = world.node(1).engine().core;
+        int count = 0;
+        while ((limit == Limit.QUOTA ? core.space.usedBytes() : core.memory.bytes()) < LIMIT_BYTES / 100 * percent) {
+            TxnRequest.Builder puts = TxnRequest.newBuilder();
+            for (int i = 0; i < 100; i++) {
+                puts.addSuccess(KeyCalls.op(KeyCalls.putting("k" + count++ + "/".repeat(500), "v".repeat(200))));
+            }
+            // The write that crosses the quota is applied, although it fails.
+            EngineWorld.Answer<?> answer = world.begin(keys.kv()::txn, puts.build(), EngineWorld.CALLER);
+            world.simulation.runUntil(answer::isOver, EngineWorld.PATIENCE);
+            world.run(Duration.ofMillis(250));
+            if (core.state.keys().publishedRevision() - 2 < count / 100) {
+                return count - 100;
+            }
+        }
+        return count;
     }
 
     /** Rewrites ten keys and compacts, at 5 MB/s, and fails if a write is rejected. The watcher takes one response per round. */
@@ -330,6 +390,12 @@ final class SlowClientsTest {
         IntStream.range(0, BACKLOG).forEach(i -> keys.put("k-" + i, ""));
     }
 
+    private int eventCount() {
+        return watcher.elements.stream()
+                .mapToInt(one -> one.toMessage().getEventsCount())
+                .sum();
+    }
+
     private boolean isWatcherCompacted() {
         readAll(watcher);
         return watcher.elements.get(watcher.elements.size() - 1).compactRevision() > 0;
@@ -357,31 +423,5 @@ final class SlowClientsTest {
     private void readAll(StreamAnswers<?> stream) {
         stream.read(Integer.MAX_VALUE);
         world.run(Duration.ofSeconds(1));
-    }
-
-    /** The in-memory storage. Unless memory is the limit, its rows count as being on a disk. */
-    private final class Storage implements StorageFactory {
-        @Override
-        public String name() {
-            return "test";
-        }
-
-        @Override
-        public StorageBackend create(Config config, StorageContext context) {
-            StorageBackend rows = new MemoryPlugin().storageFactories().get(0).create(config, context);
-            return limit == Limit.MEMORY
-                    ? rows
-                    : new StorageDecorator(rows) {
-                        @Override
-                        public long heapBytes() {
-                            return 0;
-                        }
-
-                        @Override
-                        public StorageLimits limits() {
-                            return new StorageLimits(Integer.MAX_VALUE, true);
-                        }
-                    };
-        }
     }
 }

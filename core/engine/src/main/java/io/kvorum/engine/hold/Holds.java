@@ -2,7 +2,9 @@ package io.kvorum.engine.hold;
 
 import io.kvorum.engine.admission.SpaceCheck;
 import io.kvorum.engine.config.Limits;
+import io.kvorum.engine.hold.YieldRule.Room;
 import io.kvorum.engine.progress.StateMemory;
+import io.kvorum.spi.runtime.Lane;
 import io.kvorum.spi.runtime.Metrics;
 import io.kvorum.spi.runtime.NodeRuntime;
 import io.kvorum.state.ReplicatedState;
@@ -12,17 +14,17 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The rule for everything that the member keeps for one client: a client yields when it holds as much of a resource as is still free.
- * That leaves half of the room to the writers while the space is being released, and cancels no client while there is plenty.
- */
+/** Accounts for the old data that the member keeps for single clients, and measures the limits for {@link YieldRule}. */
 public final class Holds {
     private static final Logger LOG = LoggerFactory.getLogger(Holds.class);
 
-    /** A client that holds less than a limit divided by this is not the reason why that limit is reached. */
+    /** The margin of the quota and of the memory limit is the limit divided by this. */
     private static final int MARGIN_PARTS = 32;
 
-    private static final long DISK_MARGIN_BYTES = 4 << 20;
+    /** A disk fills in steps, however slow the writers are. This covers two segments of the default log. */
+    private static final long DISK_MARGIN_BYTES = 32 << 20;
+
+    private static final long DISK_NEGLIGIBLE_BYTES = 4 << 20;
 
     /** The kinds of clients that can hold a resource. */
     public enum Holder {
@@ -48,14 +50,23 @@ public final class Holds {
     }
 
     private final NodeRuntime runtime;
+    private final Lane applyLane;
     private final long quotaBytes;
     private final ReplicatedState state;
     private final SpaceCheck space;
     private final StateMemory memory;
 
-    public Holds(NodeRuntime runtime, Limits limits, ReplicatedState state, SpaceCheck space, StateMemory memory) {
+    public Holds(
+            NodeRuntime runtime,
+            Lane applyLane,
+            Limits limits,
+            ReplicatedState state,
+            SpaceCheck space,
+            StateMemory memory) {
         this.runtime = runtime;
-        this.quotaBytes = limits.quotaBytes();
+        this.applyLane = applyLane;
+        // Keeps twice the quota within a long.
+        this.quotaBytes = Math.min(limits.quotaBytes(), Long.MAX_VALUE / 2);
         this.state = state;
         this.space = space;
         this.memory = memory;
@@ -67,13 +78,13 @@ public final class Holds {
     public HistoryHold onHistory() {
         // The last measurement may include what the previous removal has freed.
         space.measure();
-        return new HistoryHold(this, state.keys(), space, memory);
+        return new HistoryHold(this, state.keys(), space);
     }
 
     /** Begins to account for a storage snapshot that has just been taken. Apply lane. */
     public SnapshotHold onSnapshot(Holder holder) {
         space.measure();
-        return new SnapshotHold(this, runtime, holder, space::pinnedBytes);
+        return new SnapshotHold(this, runtime, applyLane, holder, space);
     }
 
     /** Where the storage keeps the old rows of its snapshots. They never count against the quota. */
@@ -81,30 +92,27 @@ public final class Holds {
         return state.storage().heapBytes() > 0 ? Resource.MEMORY : Resource.DISK;
     }
 
-    /** The least that is worth cancelling a client for. */
-    long margin(Resource resource) {
+    private Room room(Resource resource) {
         return switch (resource) {
-            case QUOTA -> quotaBytes / MARGIN_PARTS;
-            case DISK -> DISK_MARGIN_BYTES;
-            case MEMORY -> memory.limit().bytes() / MARGIN_PARTS;
+            case QUOTA -> {
+                long margin = quotaBytes / MARGIN_PARTS;
+                // The allowance is that of SpaceCheck.suspendQuotaUntilRemoved.
+                yield new Room(quotaBytes - space.usedBytes(), quotaBytes, margin, margin);
+            }
+            case DISK -> new Room(space.diskRoomBytes(), 0, DISK_MARGIN_BYTES, DISK_NEGLIGIBLE_BYTES);
+            case MEMORY -> {
+                long limit = memory.limit().bytes();
+                long pinned = snapshotResource() == resource ? space.pinnedBytes() : 0;
+                yield new Room(limit - memory.bytes() - pinned, 0, limit / MARGIN_PARTS, limit / MARGIN_PARTS);
+            }
         };
     }
 
-    /** The bytes that may be added before writes are rejected; negative beyond that point. */
-    private long room(Resource resource) {
-        return switch (resource) {
-            case QUOTA -> quotaBytes - space.usedBytes();
-            case DISK -> space.diskRoomBytes();
-            case MEMORY ->
-                memory.limit().bytes() - memory.bytes() - (snapshotResource() == resource ? space.pinnedBytes() : 0);
-        };
-    }
-
-    /** Returns why a client that holds that much must yield; empty if it need not. */
-    Optional<String> shortage(Resource resource, long heldBytes) {
-        long room = Math.max(0, room(resource));
-        return heldBytes >= Math.max(room, margin(resource))
-                ? Optional.of(resource.description + " has only " + room + " bytes left for writes")
+    /** Gives a client's rule the next measurement, and returns why the client must yield; empty if it need not. */
+    Optional<String> shortage(Resource resource, YieldRule rule, long heldBytes, boolean awaited) {
+        Room room = room(resource);
+        return rule.mustYield(runtime.clock().nanoseconds(), room, heldBytes, awaited)
+                ? Optional.of(resource.description + " has only " + Math.max(0, room.free()) + " bytes left for writes")
                 : Optional.empty();
     }
 

@@ -83,7 +83,10 @@ final class RemovalGate {
         int readers = readers(removal, now);
         boolean fanOutIsBehind = live.size() > 0 && live.delivered() < removal.revision();
         boolean expired = now - removal.since() >= DELAY_MAX.toNanos();
-        if (!expired && (fanOutIsBehind || (readers > 0 && removal.hold().extend()))) {
+        if (!expired
+                && (fanOutIsBehind
+                        || (readers > 0
+                                && removal.hold().extend(removal.awaited().getAsBoolean())))) {
             runtime.schedule(lane, CHECK_INTERVAL, () -> checkSoon(removal));
             return;
         }

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import io.kvorum.api.etcdserverpb.CompactionRequest;
-import io.kvorum.api.etcdserverpb.RangeResponse;
 import io.kvorum.e2e.GrpcClient;
 import io.kvorum.e2e.Http;
 import io.kvorum.server.process.ServerProcess;
@@ -13,7 +12,6 @@ import io.kvorum.testing.Await;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Random;
-import java.util.concurrent.Future;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -51,7 +49,7 @@ final class FullStoreIT {
 
     /** The deletions that a compaction keeps count half, so the second fill takes the index to half of the heap. */
     @Test
-    void aLargeResponseWaitsOnlyWhileDeletedKeysOccupyItsMemory() throws Exception {
+    void aLargeResponseIsRejectedOnlyWhileDeletedKeysOccupyItsMemory() {
         ManyKeys large = new ManyKeys("large/");
         ManyKeys cached = new ManyKeys("cached/");
         Random random = new Random(1);
@@ -69,17 +67,23 @@ final class FullStoreIT {
                     Duration.ofMinutes(1),
                     server::log,
                     () -> server.log().contains("use a part of --client-memory-bytes"));
-            Future<RangeResponse> waiting = client.kvLater().range(large.range().build());
-            Await.until(
-                    Duration.ofMinutes(1),
-                    server::log,
-                    () -> Http.metric(server.endpoint(), "kvorum_client_memory_waiting") == 1);
+            assertThatThrownBy(() -> client.kv().range(large.range().build()))
+                    .hasMessageContainingAll("RESOURCE_EXHAUSTED", "compact at a revision after the last deletion");
+            assertThat(Http.metric(server.endpoint(), "kvorum_client_memory_waiting"))
+                    .isZero();
+            assertThat(client.kv().range(large.range().setLimit(1).build()).getKvsCount())
+                    .isOne();
 
             long revision = client.get("none").getHeader().getRevision();
             client.kv()
                     .compact(
                             CompactionRequest.newBuilder().setRevision(revision).build());
-            assertThat(waiting.get().getKvsCount()).isEqualTo(31);
+            Await.until(
+                    Duration.ofMinutes(1),
+                    server::log,
+                    () -> server.log().lastIndexOf("no longer use a part of")
+                            > server.log().lastIndexOf("history use a part of"));
+            assertThat(client.kv().range(large.range().build()).getKvsCount()).isEqualTo(31);
         }
     }
 

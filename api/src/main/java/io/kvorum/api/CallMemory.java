@@ -31,7 +31,7 @@ public interface CallMemory {
     /** Takes more; false if there is no room now, and nothing was taken. */
     boolean take(long bytes);
 
-    /** The most that one call can ever have. */
+    /** The most that one call can have. It shrinks while the server needs a part of the memory for its state. */
     long largest();
 
     /**

@@ -144,6 +144,7 @@ record ServiceWiring(
                 core.readLanes,
                 new BoundedReads(
                         core.runtime.clock(),
+                        core.runtime.clientMemory(),
                         core.readLanes,
                         core.config.timing().requestTimeout()),
                 core.state.keys(),

@@ -28,6 +28,7 @@ public final class MemoryBudget {
     private final long middleBytes;
     private final AtomicLong taken = new AtomicLong();
     private final AtomicLong refused = new AtomicLong();
+    private final AtomicLong withheld = new AtomicLong();
     private final Queue<Waiter> waiting = new ArrayDeque<>();
     private volatile int waitingCount;
 
@@ -60,9 +61,43 @@ public final class MemoryBudget {
         return refused.get();
     }
 
-    /** The most that one taker can wait for: a little less than what is open to it, as others always have something. */
+    /**
+     * The most that one taker can wait for: a little less than what is open to it, as others always have something. It is smaller while
+     * memory is {@linkplain #withhold withheld}.
+     */
     public long largest() {
-        return bytesMax / 3 * 2;
+        return largestOf(bytesMax - withheld.get());
+    }
+
+    private static long largestOf(long available) {
+        return available / 3 * 2;
+    }
+
+    /**
+     * Sets how much of the budget the member needs for itself, for an indefinite time. That counts as {@link #taken}, and the rest is
+     * shared as a smaller budget would be. Only the member calls this.
+     *
+     * @param bytes from 0 to half of {@link #bytesMax}; replaces the previous amount
+     * @throws IllegalArgumentException if the amount is outside that range
+     * @since 1.17
+     */
+    public void withhold(long bytes) {
+        if (bytes < 0 || bytes > bytesMax / 2) {
+            throw new IllegalArgumentException("cannot withhold " + bytes + " bytes of a budget of " + bytesMax);
+        }
+        taken.addAndGet(bytes - withheld.getAndSet(bytes));
+        if (waitingCount != 0) {
+            grant();
+        }
+    }
+
+    /**
+     * The bytes that are {@linkplain #withhold withheld} now.
+     *
+     * @since 1.17
+     */
+    public long withheld() {
+        return withheld.get();
     }
 
     /** Whether so many bytes can be had at all, if nobody else takes any. */
@@ -123,19 +158,20 @@ public final class MemoryBudget {
         if (bytes <= SMALL_BYTES) {
             return bytesMax;
         }
-        return bytesMax - bytesMax / (bytes <= middleBytes ? 8 : 4);
+        return bytesMax - (bytesMax - withheld.get()) / (bytes <= middleBytes ? 8 : 4);
     }
 
     /**
      * Takes memory as soon as there is room, in the order of asking.
      *
-     * @param bytes an amount that {@link #fits}
+     * @param bytes an amount that {@link #fits}. If it no longer does because memory has been withheld, it is granted when
+     *     {@link #largest} would be, so that it does not block the queue
      * @param granted runs once when the memory is taken, on the thread that gave some back or on the caller's; it only
      *     wakes somebody up. Who no longer wants the memory then gives it back
      * @return false if too many wait already; {@code granted} will not run then
      */
     public boolean takeLater(long bytes, Runnable granted) {
-        if (!fits(bytes)) {
+        if (bytes > largestOf(bytesMax)) {
             throw new IllegalArgumentException(bytes + " bytes exceed the whole budget of " + bytesMax);
         }
         synchronized (waiting) {
@@ -173,12 +209,16 @@ public final class MemoryBudget {
     private void grant() {
         List<Waiter> next = new ArrayList<>();
         synchronized (waiting) {
-            while (!waiting.isEmpty() && takeUpTo(boundFor(waiting.peek().bytes), waiting.peek().bytes)) {
+            while (!waiting.isEmpty() && takeForWaiter(waiting.peek().bytes)) {
                 next.add(waiting.poll());
             }
             waitingCount = waiting.size();
         }
         next.forEach(waiter -> waiter.granted.run());
+    }
+
+    private boolean takeForWaiter(long bytes) {
+        return takeUpTo(boundFor(bytes) + Math.max(0, bytes - largest()), bytes);
     }
 
     private record Waiter(long bytes, Runnable granted) {}

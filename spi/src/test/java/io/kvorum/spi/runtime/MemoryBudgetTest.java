@@ -97,6 +97,32 @@ class MemoryBudgetTest {
     }
 
     @Test
+    void theLargestAmountFitsBesideWithheldMemory() {
+        budget.withhold(4 * MIB);
+        assertThat(budget.fits(3 * MIB)).isFalse();
+        assertThat(budget.tryTake(budget.largest())).isTrue();
+        assertThat(budget.tryTake(MIB)).as("the quarter for small amounts").isFalse();
+
+        budget.takeLater(MIB, () -> granted.add("after the return"));
+        assertThat(granted).isEmpty();
+        budget.withhold(0);
+        assertThat(granted).containsExactly("after the return");
+        assertThatThrownBy(() -> budget.withhold(4 * MIB + 1)).isInstanceOf(IllegalArgumentException.class);
+    }
+
+    @Test
+    void aWaiterThatNoLongerFitsDoesNotBlockTheQueue() {
+        budget.tryTake(2 * MIB);
+        budget.takeLater(5 * MIB, () -> granted.add("first"));
+        budget.takeLater(MIB, () -> granted.add("second"));
+        budget.withhold(4 * MIB);
+        assertThat(granted).isEmpty();
+        budget.give(2 * MIB);
+        budget.give(5 * MIB);
+        assertThat(granted).containsExactly("first", "second");
+    }
+
+    @Test
     void onlySoManyWait() {
         budget.tryTake(6 * MIB);
         for (int i = 0; i < MemoryBudget.WAITING_MAX; i++) {

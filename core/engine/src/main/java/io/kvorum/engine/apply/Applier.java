@@ -100,8 +100,11 @@ public final class Applier implements ReplicatedStateMachine {
         this.proposals = proposals;
         this.space = space;
         this.forwarded = new ForwardedCommands(state);
-        this.answers = new Answers(
-                new BoundedReads(runtime.clock(), readLanes, config.timing().requestTimeout()));
+        this.answers = new Answers(new BoundedReads(
+                runtime.clock(),
+                runtime.clientMemory(),
+                readLanes,
+                config.timing().requestTimeout()));
         this.durability = new Durability(
                 runtime, lane, state.storage(), () -> state.applied().index());
         this.meters = new ApplyMeters(runtime, config.timing().slowApply(), state::publishedIndex);

@@ -16,7 +16,6 @@ final class HeapPressure {
     private final Limits limits;
     private final RowCaches caches;
     private final MemoryBudget clients;
-    private long charged;
 
     HeapPressure(Limits limits, RowCaches caches, MemoryBudget clients) {
         this.limits = limits;
@@ -35,18 +34,14 @@ final class HeapPressure {
     }
 
     private void charge(long bytes) {
-        if (bytes > charged) {
-            clients.takeAnyway(bytes - charged);
-        } else if (bytes < charged) {
-            clients.give(charged - bytes);
-        }
+        long charged = clients.withheld();
+        clients.withhold(bytes);
         if (charged == 0 && bytes > 0) {
             LOG.warn(
-                    "keys and their history use a part of --client-memory-bytes, so large responses may fail with"
-                            + " \"too many requests\"; compact at a revision after the last deletion, or restart with a larger heap");
+                    "keys and their history use a part of --client-memory-bytes, so the largest responses are rejected;"
+                            + " compact at a revision after the last deletion, or restart with a larger heap");
         } else if (charged > 0 && bytes == 0) {
             LOG.info("keys and their history no longer use a part of --client-memory-bytes");
         }
-        charged = bytes;
     }
 }

@@ -10,6 +10,7 @@ import io.kvorum.api.error.Retry;
 import io.kvorum.api.error.StatusCode;
 import io.kvorum.spi.runtime.Cancellable;
 import io.kvorum.spi.runtime.Clock;
+import io.kvorum.spi.runtime.MemoryBudget;
 import io.kvorum.state.mvcc.row.RowMeter;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -35,12 +36,14 @@ public final class BoundedReads {
 
     private final UndeliveredResponses undelivered = new UndeliveredResponses();
     private final Clock clock;
+    private final MemoryBudget budget;
     private final ReadLanes lanes;
     private final Duration timeout;
 
     /** @param timeout how long a read may wait for memory if its caller has no deadline */
-    public BoundedReads(Clock clock, ReadLanes lanes, Duration timeout) {
+    public BoundedReads(Clock clock, MemoryBudget budget, ReadLanes lanes, Duration timeout) {
         this.clock = clock;
+        this.budget = budget;
         this.lanes = lanes;
         this.timeout = timeout;
     }
@@ -131,11 +134,12 @@ public final class BoundedReads {
         }
 
         private void waitFor(long bytes) {
-            if (granted == memory.largest()) {
+            long largest = memory.largest();
+            if (granted >= largest) {
                 fail(tooLarge());
                 return;
             }
-            granted = Math.min(Math.max(bytes, granted), memory.largest());
+            granted = Math.min(Math.max(bytes, granted), largest);
             waiting.set(true);
             if (timer == null) {
                 timer = lanes.schedule(patience(context), this::expire);
@@ -148,6 +152,10 @@ public final class BoundedReads {
         /** On any thread: the memory is there. */
         private void resume() {
             if (waiting.getAndSet(false)) {
+                // The limit may have shrunk during the wait.
+                long excess = Math.max(0, granted - memory.largest());
+                granted -= excess;
+                memory.give(excess);
                 start();
             } else {
                 memory.give(granted);
@@ -173,7 +181,11 @@ public final class BoundedReads {
             return KvorumException.withText(
                     StatusCode.RESOURCE_EXHAUSTED,
                     "the response exceeds the limit of " + memory.largest()
-                            + " bytes per response; set a limit on the range, or use RangeStream",
+                            + " bytes per response; set a limit on the range, or use RangeStream"
+                            + (budget.withheld() == 0
+                                    ? ""
+                                    : "; the limit is lower while keys and their history use a part of --client-memory-bytes,"
+                                            + " so compact at a revision after the last deletion"),
                     Retry.NEVER);
         }
     }

@@ -133,7 +133,8 @@ final class LargeResponses {
         }
 
         private void measure() {
-            long bytesMax = Math.min(budget.largest(), RESPONSE_BYTES_MAX);
+            // Withheld memory may return in time, and polling for it delays no other client.
+            long bytesMax = Math.min(budget.largest() + budget.withheld(), RESPONSE_BYTES_MAX);
             long bytes = read.measure(bytesMax);
             if (read.isCompacted()) {
                 finish();

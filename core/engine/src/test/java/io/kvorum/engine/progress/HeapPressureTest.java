@@ -25,6 +25,10 @@ final class HeapPressureTest {
         pressure.update(state * MIB);
         assertThat(caches.capacity()).isEqualTo(cache * MIB);
         assertThat(clients.taken()).isEqualTo(charged * MIB);
+        assertThat(clients.tryTake(clients.largest()))
+                .as("the largest response")
+                .isTrue();
+        clients.give(clients.largest());
 
         pressure.update(0);
         assertThat(caches.capacity()).isEqualTo(16 * MIB);

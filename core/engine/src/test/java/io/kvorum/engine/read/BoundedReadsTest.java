@@ -23,7 +23,7 @@ class BoundedReadsTest {
     private final Simulation simulation = new Simulation(1);
     private final SimulatedRuntime runtime = new SimulatedRuntime(simulation, "n", Path.of("n"));
     private final MemoryBudget budget = new MemoryBudget(48 * MIB);
-    private final BoundedReads reads = new BoundedReads(runtime.clock(), new ReadLanes(runtime), TIMEOUT);
+    private final BoundedReads reads = new BoundedReads(runtime.clock(), budget, new ReadLanes(runtime), TIMEOUT);
     private final List<String> heard = new ArrayList<>();
 
     private FakeCall read(String name, int rows) {
@@ -122,6 +122,36 @@ class BoundedReadsTest {
                 .startsWith("much RESOURCE_EXHAUSTED")
                 .endsWith("set a limit on the range, or use RangeStream");
         assertThat(budget.taken()).isZero();
+    }
+
+    @Test
+    void whileMemoryIsWithheldAResponseThatCannotFitIsRejectedAtOnce() {
+        budget.withhold(18 * MIB);
+        read("list", 30);
+        FakeCall get = read("get", 1);
+        get.give(get.taken);
+        FakeCall shorter = read("shorter", 19);
+        shorter.give(shorter.taken);
+        budget.withhold(0);
+        read("list", 30);
+
+        assertThat(heard.get(0)).startsWith("list RESOURCE_EXHAUSTED").contains("--client-memory-bytes", "compact");
+        assertThat(heard.subList(1, heard.size())).containsExactly("get 1", "shorter 19", "list 30");
+    }
+
+    @Test
+    void aWaitingReadThatNoLongerFitsDoesNotBlockTheQueue() {
+        FakeCall first = read("first", 10);
+        read("list", 30);
+        FakeCall get = read("get", 1);
+        budget.withhold(18 * MIB);
+        first.give(first.taken);
+        simulation.settle();
+        get.give(get.taken);
+        simulation.settle();
+
+        assertThat(heard).hasSize(3).contains("get 1").anyMatch(one -> one.startsWith("list RESOURCE_EXHAUSTED"));
+        assertThat(budget.taken()).isEqualTo(18 * MIB);
     }
 
     @Test

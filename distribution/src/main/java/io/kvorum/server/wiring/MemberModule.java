@@ -98,7 +98,8 @@ final class MemberModule extends AbstractModule {
                 files,
                 Engine.keyspaces(),
                 RequestSizes.commandBytes(configuration.get(MemberSettings.MAX_REQUEST_BYTES)));
-        StorageBackend plugin = part.call(() -> factory.create(configuration.of(part), context));
+        StorageBackend plugin =
+                part.create(StorageBackend.class, () -> factory.create(configuration.of(part), context));
         long appliedAheadBytes = Math.min(
                 APPLIED_AHEAD_BYTES_MAX,
                 PartSettings.heapBytes(configuration.get(PartSettings.MEMORY_BUDGET_BYTES)) / 32);

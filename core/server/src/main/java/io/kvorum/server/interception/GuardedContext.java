@@ -9,6 +9,7 @@ import io.kvorum.api.error.StatusCode;
 import io.kvorum.engine.call.ForwardingContext;
 import io.kvorum.engine.call.GuardedMemory;
 import io.kvorum.formats.log.Throwables;
+import io.kvorum.server.plugin.ContextLoaders;
 import io.kvorum.spi.interceptor.Call;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
@@ -38,7 +39,7 @@ final class GuardedContext extends ForwardingContext {
     }
 
     private void run(Runnable callback) {
-        Throwables.guard(callback, failure -> {
+        Throwables.guard(ContextLoaders.bind(callback), failure -> {
             log(failure);
             Call call = undecided;
             if (call != null) {
@@ -55,7 +56,8 @@ final class GuardedContext extends ForwardingContext {
     /** The call ends as cancelled, so an exception is only logged. */
     @Override
     public Registration onCancel(Runnable action) {
-        return wrapped.onCancel(() -> Throwables.guard(action, GuardedContext::log));
+        Runnable bound = ContextLoaders.bind(action);
+        return wrapped.onCancel(() -> Throwables.guard(bound, GuardedContext::log));
     }
 
     @Override

@@ -33,7 +33,8 @@ public final class Interceptors {
         List<InterceptorChain.Link> links = new ArrayList<>();
         for (Part part : configuration.parts().of(Port.INTERCEPTOR)) {
             InterceptorFactory factory = (InterceptorFactory) part.factory();
-            Interceptor interceptor = part.call(() -> factory.create(configuration.of(part), () -> runtime));
+            Interceptor interceptor =
+                    part.create(Interceptor.class, () -> factory.create(configuration.of(part), () -> runtime));
             links.add(new InterceptorChain.Link(
                     part.name(), resources.opened("interceptor " + part.name(), interceptor)));
         }

@@ -54,13 +54,13 @@ public record ConsensusParts(Configuration configuration, DataDirectory director
                 configuration.get(ClusterSettings.INITIAL_ADVERTISE_PEER_URLS).urls(),
                 configuration.services(),
                 () -> directory.of("consensus"),
-                configuration.parts().wal().map(log -> opener(log, storage)),
-                Optional.of(peers).filter(used -> usesPeers()),
+                configuration.parts().wal().map(log -> part.lend(WalOpener.class, opener(log, storage))),
+                Optional.of(part.lend(PeerTransport.class, peers)).filter(used -> usesPeers()),
                 birth.identity().stage() != Stage.BEGUN,
                 () -> directory.beforeFirstPromise(birth.bootstrap()));
         // After a mount during startup, the identity, the storage and the log could be on different volumes.
         directory.requireInPlace();
-        return part.call(() -> factory().create(configuration.of(part), context));
+        return part.create(Consensus.class, () -> factory().create(configuration.of(part), context));
     }
 
     private WalOpener opener(Part part, StorageBackend storage) {
@@ -75,7 +75,8 @@ public record ConsensusParts(Configuration configuration, DataDirectory director
                         setting.name(),
                         setting.text(),
                         setting.origin().place()));
-        WalOpener opener = part.call(() -> ((WalFactory) part.factory()).create(configuration.of(part), context));
+        WalOpener opener = part.create(
+                WalOpener.class, () -> ((WalFactory) part.factory()).create(configuration.of(part), context));
         return new DurabilityCheck(
                 new TimedWalOpener(replay -> part.call(() -> opener.open(replay)), runtime),
                 part.name(),

@@ -80,12 +80,15 @@ public final class OfflineMember implements StoppedMember {
             StorageFactory factory = (StorageFactory) part.factory();
             storage = resources.opened(
                     "storage",
-                    inPlaceOrFromCopy(
-                            () -> part.call(() -> access == Access.WRITE
-                                    ? Optional.of(factory.create(configuration.of(part), contextIn(storageDirectory())))
-                                    : factory.view(configuration.of(part), contextIn(storageDirectory()))),
-                            () -> part.call(() ->
-                                    factory.create(configuration.of(part), contextIn(copyOf(storageDirectory()))))));
+                    part.create(
+                            StorageBackend.class,
+                            () -> inPlaceOrFromCopy(
+                                    () -> part.call(() -> access == Access.WRITE
+                                            ? Optional.of(factory.create(
+                                                    configuration.of(part), contextIn(storageDirectory())))
+                                            : factory.view(configuration.of(part), contextIn(storageDirectory()))),
+                                    () -> part.call(() -> factory.create(
+                                            configuration.of(part), contextIn(copyOf(storageDirectory())))))));
         }
         return storage;
     }
@@ -94,7 +97,8 @@ public final class OfflineMember implements StoppedMember {
     public Optional<RescuedStorage> rescueStorage(RescuedStorage.RowFormats formats) {
         Part part = configuration.parts().storage();
         StorageFactory factory = (StorageFactory) part.factory();
-        return part.call(() -> factory.rescue(configuration.of(part), contextIn(storageDirectory()), formats));
+        return part.call(() -> factory.rescue(configuration.of(part), contextIn(storageDirectory()), formats))
+                .map(rescued -> part.create(RescuedStorage.class, () -> rescued));
     }
 
     private Contexts.ForStorage contextIn(Path place) {

@@ -98,7 +98,9 @@ public record PeerParts(Configuration configuration, Part part) {
     }
 
     private PeerTransport create(PeerContext context) {
-        return part.call(() -> ((PeerTransportFactory) part.factory()).create(configuration.of(part), context));
+        return part.create(
+                PeerTransport.class,
+                () -> ((PeerTransportFactory) part.factory()).create(configuration.of(part), context));
     }
 
     private record Context(

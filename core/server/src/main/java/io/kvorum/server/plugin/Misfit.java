@@ -1,6 +1,7 @@
 package io.kvorum.server.plugin;
 
 import io.kvorum.spi.SpiVersion;
+import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -94,8 +95,10 @@ public final class Misfit {
     }
 
     private static String remedyForMissingClass(ClassLoader loader) {
-        if (loader instanceof PluginClassLoader) {
-            return "Install a plug-in that needs libraries as a directory with all of their jars";
+        if (loader instanceof PluginClassLoader plugin) {
+            return Files.isDirectory(plugin.files().path())
+                    ? "Add the jar that contains it to " + plugin.files().path()
+                    : "Install a plug-in that needs libraries as a directory with all of their jars";
         }
         // An automatic module cannot require the libraries that are explicit modules, so the JVM does not resolve them.
         return Misfit.class.getModule().isNamed()

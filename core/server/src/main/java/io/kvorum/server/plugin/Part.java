@@ -27,7 +27,17 @@ public record Part(Port port, ComponentFactory<?, ?> factory, String plugin) {
                 work);
     }
 
-    /** The same for work without a result. */
+    /** Like {@link #call}, and all later calls of the result have that context class loader too. */
+    public <T> T create(Class<T> type, Supplier<T> work) {
+        return ContextLoaders.bind(type, call(work), factory.getClass().getClassLoader());
+    }
+
+    /** Prepares an object of the server for this part, whose callbacks then have its context class loader. */
+    public <T> T lend(Class<T> type, T object) {
+        return ContextLoaders.lend(type, object, factory.getClass().getClassLoader());
+    }
+
+    /** Like {@link #call}, for work without a result. */
     public void run(Runnable work) {
         call(() -> {
             work.run();

@@ -4,15 +4,12 @@ import io.kvorum.spi.ComponentException;
 import io.kvorum.spi.ComponentFactory;
 import io.kvorum.spi.KvorumPlugin;
 import io.kvorum.spi.ServiceLookup;
-import java.io.IOException;
-import java.net.MalformedURLException;
-import java.net.URL;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.ServiceLoader;
+import java.util.ServiceLoader.Provider;
 import java.util.stream.Stream;
 
 /**
@@ -32,7 +29,7 @@ public final class PluginLoader {
     public static List<KvorumPlugin> load(ClassLoader server, Optional<Path> folder) {
         List<KvorumPlugin> plugins = new ArrayList<>(loadServices(server, "the class path"));
         List<ComponentException> broken = new ArrayList<>();
-        for (Path entry : folder.map(PluginLoader::entries).orElse(List.of())) {
+        for (PluginFiles entry : folder.map(PluginFiles::in).orElse(List.of())) {
             try {
                 plugins.addAll(loadEntry(entry, server));
             } catch (ComponentException failure) {
@@ -57,32 +54,47 @@ public final class PluginLoader {
     /** Implements {@link ServiceLookup#find}. */
     static <T> List<T> find(Class<T> service, ClassLoader server, Optional<Path> folder) {
         List<T> found = new ArrayList<>(ServiceLookup.ofClassPath().find(service));
-        for (Path entry : folder.map(PluginLoader::entries).orElse(List.of())) {
-            ClassLoader loader = loaderOf(entry, server, Optional.of(service));
-            found.addAll(PluginCode.call(loader, () -> "the plug-in in " + entry, () -> instantiate(service, loader)));
+        for (PluginFiles entry : folder.map(PluginFiles::in).orElse(List.of())) {
+            PluginClassLoader loader = new PluginClassLoader(entry, server, Optional.of(service));
+            if (loader.declares(service.getName())) {
+                registerDrivers(loader, server);
+                found.addAll(PluginCode.call(
+                        loader, () -> "the plug-in in " + entry.path(), () -> instantiate(service, loader)));
+            }
         }
         return found;
     }
 
     private static <T> List<T> instantiate(Class<T> service, ClassLoader loader) {
-        return ServiceLoader.load(service, loader).stream()
-                .map(ServiceLoader.Provider::get)
-                .toList();
+        Stream<Provider<T>> providers = ServiceLoader.load(service, loader).stream();
+        if (loader instanceof PluginClassLoader plugin) {
+            // On the module path, ServiceLoader also finds the server's providers.
+            providers = providers
+                    .filter(provider -> !provider.type().getModule().isNamed())
+                    .peek(provider -> JarChecks.requireOneVersion(
+                            provider.type(), plugin.files().jars()));
+        }
+        return providers.map(Provider::get).toList();
     }
 
-    private static ClassLoader loaderOf(Path entry, ClassLoader server, Optional<Class<?>> service) {
-        URL[] jars = (Files.isDirectory(entry) ? jarsIn(entry) : List.of(entry))
-                .stream().map(PluginLoader::toUrl).toArray(URL[]::new);
-        return new PluginClassLoader(entry, jars, server, service);
+    private static void registerDrivers(PluginClassLoader loader, ClassLoader server) {
+        if (loader.declares("java.sql.Driver")
+                && ModuleLayer.boot().findModule("java.sql").isPresent()) {
+            JdbcDrivers.register(loader, server);
+        }
     }
 
-    private static List<KvorumPlugin> loadEntry(Path entry, ClassLoader server) {
-        List<KvorumPlugin> found = loadServices(loaderOf(entry, server, Optional.empty()), entry.toString());
+    private static List<KvorumPlugin> loadEntry(PluginFiles entry, ClassLoader server) {
+        entry.jars().forEach(JarChecks::requireReadable);
+        PluginClassLoader loader = new PluginClassLoader(entry, server, Optional.empty());
+        registerDrivers(loader, server);
+        List<KvorumPlugin> found = loadServices(loader, entry.path().toString());
         if (found.isEmpty()) {
             throw new ComponentException(
-                    entry + " is in the plug-in directory but declares no plug-in in META-INF/services/"
+                    entry.path() + " is in the plug-in directory but declares no plug-in in META-INF/services/"
                             + KvorumPlugin.class.getName());
         }
+        JarChecks.warnOfOtherVersions(entry.jars(), loader);
         return found;
     }
 
@@ -97,40 +109,5 @@ public final class PluginLoader {
             }
             return plugins;
         });
-    }
-
-    private static List<Path> entries(Path folder) {
-        if (Files.notExists(folder)) {
-            throw new ComponentException("the plug-in directory " + folder + " (--plugin-dir) does not exist");
-        }
-        return list(folder).stream()
-                .filter(entry -> isJar(entry)
-                        || Files.isDirectory(entry) && !jarsIn(entry).isEmpty())
-                .toList();
-    }
-
-    private static List<Path> jarsIn(Path folder) {
-        return list(folder).stream().filter(PluginLoader::isJar).toList();
-    }
-
-    private static boolean isJar(Path file) {
-        return Files.isRegularFile(file) && file.getFileName().toString().endsWith(".jar");
-    }
-
-    private static List<Path> list(Path folder) {
-        try (Stream<Path> entries = Files.list(folder)) {
-            return entries.sorted().toList();
-        } catch (IOException unreadable) {
-            throw new ComponentException(
-                    "the plug-in directory " + folder + " cannot be read: " + unreadable, unreadable);
-        }
-    }
-
-    private static URL toUrl(Path jar) {
-        try {
-            return jar.toUri().toURL();
-        } catch (MalformedURLException impossible) {
-            throw new IllegalStateException("cannot convert a file path to a URL", impossible);
-        }
     }
 }

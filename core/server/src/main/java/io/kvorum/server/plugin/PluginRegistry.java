@@ -73,9 +73,13 @@ public final class PluginRegistry {
     private static void add(Map<String, Part> named, Part part) {
         Part other = named.putIfAbsent(part.name(), part);
         if (other != null) {
+            String first = JarOf.place(other.factory().getClass());
+            String second = JarOf.place(part.factory().getClass());
+            boolean ambiguous = other.origin().equals(part.origin()) && !first.equals(second);
             throw new ComponentException(
                     "the " + part.port().words() + " \"" + part.name() + "\" is provided by two plug-ins, "
-                            + other.origin() + " and " + part.origin() + "; remove one of them");
+                            + other.origin() + " and " + part.origin()
+                            + (ambiguous ? ", in " + first + " and " + second : "") + "; remove one of them");
         }
     }
 

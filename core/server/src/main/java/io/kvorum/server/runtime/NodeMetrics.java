@@ -1,5 +1,6 @@
 package io.kvorum.server.runtime;
 
+import io.kvorum.server.plugin.ContextLoaders;
 import io.kvorum.spi.runtime.Clock;
 import io.kvorum.spi.runtime.Metrics;
 import java.util.Arrays;
@@ -48,7 +49,8 @@ final class NodeMetrics implements Metrics {
 
     @Override
     public void gauge(String name, String help, DoubleSupplier value, String... labels) {
-        optionalGauge(name, help, () -> gaugeFailures.sample(name, value), labels);
+        DoubleSupplier bound = ContextLoaders.bind(DoubleSupplier.class, value);
+        optionalGauge(name, help, () -> gaugeFailures.sample(name, bound), labels);
     }
 
     /** @param value does not throw; an empty sample is left out */

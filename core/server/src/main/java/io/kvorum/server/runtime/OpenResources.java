@@ -2,6 +2,7 @@ package io.kvorum.server.runtime;
 
 import io.kvorum.formats.log.LogFields;
 import io.kvorum.formats.log.Throwables;
+import io.kvorum.server.plugin.ContextLoaders;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -65,7 +66,7 @@ public final class OpenResources implements AutoCloseable {
 
     private static Optional<Throwable> failureOf(AutoCloseable closeable) {
         try {
-            closeable.close();
+            ContextLoaders.bind(AutoCloseable.class, closeable).close();
             return Optional.empty();
         } catch (Throwable failure) {
             return Optional.of(Throwables.printable(failure));

@@ -1,5 +1,6 @@
 package io.kvorum.server.runtime;
 
+import io.kvorum.server.plugin.ContextLoaders;
 import io.kvorum.spi.runtime.Lane;
 import io.kvorum.spi.runtime.Signal;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -44,7 +45,7 @@ final class ThreadLane implements Lane {
         if (group.isClosed()) {
             return false;
         }
-        if (!tasks.offer(task)) {
+        if (!tasks.offer(ContextLoaders.bind(task))) {
             refusals.increment();
             return false;
         }
@@ -54,7 +55,7 @@ final class ThreadLane implements Lane {
 
     @Override
     public Signal signal(Runnable task) {
-        return new LaneSignal(task);
+        return new LaneSignal(ContextLoaders.bind(task));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.kvorum.server.runtime;
 
+import io.kvorum.server.plugin.ContextLoaders;
 import io.kvorum.spi.runtime.Cancellable;
 import io.kvorum.spi.runtime.Clock;
 import io.kvorum.spi.runtime.Lane;
@@ -210,7 +211,7 @@ public final class ThreadedNodeRuntime implements NodeRuntime, AutoCloseable {
 
     @Override
     public Cancellable schedule(Lane lane, Duration delay, Runnable task) {
-        return timers.schedule(lane, delay, task);
+        return timers.schedule(lane, delay, ContextLoaders.bind(task));
     }
 
     @Override

@@ -1,0 +1,117 @@
+package io.kvorum.server.plugin;
+
+import io.kvorum.spi.interceptor.Call;
+import io.kvorum.spi.peer.PeerChannel;
+import io.kvorum.spi.peer.PeerReceiver;
+import io.kvorum.spi.storage.LoadedRows;
+import io.kvorum.spi.storage.RowCursor;
+import io.kvorum.spi.storage.StorageImage;
+import io.kvorum.spi.storage.StorageImages;
+import io.kvorum.spi.storage.StorageSnapshot;
+import io.kvorum.spi.wal.RecordVisitor;
+import io.kvorum.spi.wal.WriteAheadLog;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/**
+ * Makes a plug-in's class loader the context class loader while the server's threads run its code, because libraries look up classes,
+ * services and resources there. Only code from the plug-in directory is wrapped; all other objects are returned as they are.
+ */
+public final class ContextLoaders {
+    private static final ClassLoader SERVER = ContextLoaders.class.getClassLoader();
+
+    /** The interfaces that one side implements, and passes to the other as an argument or result. */
+    private static final Set<Class<?>> PASSED = Set.of(
+            StorageSnapshot.class,
+            RowCursor.class,
+            LoadedRows.class,
+            StorageImage.class,
+            WriteAheadLog.class,
+            RecordVisitor.class,
+            PeerChannel.class,
+            PeerReceiver.class,
+            Call.class,
+            Consumer.class);
+
+    private ContextLoaders() {}
+
+    /** Binds a task to the plug-in that defines it. A task of the JDK, such as a future's, belongs to the code that submits it. */
+    public static Runnable bind(Runnable task) {
+        ClassLoader defining = task.getClass().getClassLoader();
+        ClassLoader loader =
+                defining != null ? defining : Thread.currentThread().getContextClassLoader();
+        return loader instanceof PluginClassLoader ? () -> run(loader, task) : task;
+    }
+
+    /** Binds an object to the plug-in that defines its class. */
+    public static <T> T bind(Class<T> type, T object) {
+        return bind(type, object, object.getClass().getClassLoader());
+    }
+
+    /** Binds an object that a plug-in has created. */
+    static <T> T bind(Class<T> type, T object, ClassLoader plugin) {
+        return plugin instanceof PluginClassLoader ? type.cast(proxy(type, object, plugin, SERVER)) : object;
+    }
+
+    /** Wraps an object of the server, so that the callbacks which a plug-in passes to it are bound. */
+    static <T> T lend(Class<T> type, T object, ClassLoader plugin) {
+        return plugin instanceof PluginClassLoader ? type.cast(proxy(type, object, SERVER, plugin)) : object;
+    }
+
+    static void run(ClassLoader loader, Runnable task) {
+        Thread thread = Thread.currentThread();
+        ClassLoader before = thread.getContextClassLoader();
+        thread.setContextClassLoader(loader);
+        try {
+            task.run();
+        } finally {
+            thread.setContextClassLoader(before);
+        }
+    }
+
+    private static Object proxy(Class<?> type, Object target, ClassLoader owner, ClassLoader caller) {
+        return target == null
+                ? null
+                : Proxy.newProxyInstance(SERVER, new Class<?>[] {type}, new Crossing(target, owner, caller));
+    }
+
+    /** Calls {@code target} with its owner's class loader. Results belong to the owner too, and arguments to the caller. */
+    private record Crossing(Object target, ClassLoader owner, ClassLoader caller) implements InvocationHandler {
+        @Override
+        public Object invoke(Object proxy, Method method, Object[] arguments) throws Throwable {
+            if (arguments != null) {
+                if (method.getDeclaringClass() == Object.class) {
+                    return proxy == arguments[0]; // equals
+                }
+                Class<?>[] types = method.getParameterTypes();
+                for (int i = 0; i < types.length; i++) {
+                    if (PASSED.contains(types[i])) {
+                        arguments[i] = proxy(types[i], arguments[i], /* owner= */ caller, /* caller= */ owner);
+                    }
+                }
+            }
+            Thread thread = Thread.currentThread();
+            ClassLoader before = thread.getContextClassLoader();
+            thread.setContextClassLoader(owner);
+            try {
+                return wrap(method.getReturnType(), method.invoke(target, arguments));
+            } catch (InvocationTargetException failure) {
+                throw failure.getCause();
+            } finally {
+                thread.setContextClassLoader(before);
+            }
+        }
+
+        private Object wrap(Class<?> type, Object result) {
+            if (result instanceof Optional<?> optional && optional.orElse(null) instanceof StorageImages images) {
+                return Optional.of(proxy(StorageImages.class, images, owner, caller));
+            }
+            return PASSED.contains(type) ? proxy(type, result, owner, caller) : result;
+        }
+    }
+}

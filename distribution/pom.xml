@@ -233,6 +233,22 @@
               <outputFile>${project.build.outputDirectory}/META-INF/kvorum/libraries.txt</outputFile>
             </configuration>
           </execution>
+          <!-- For lib/jars.txt -->
+          <execution>
+            <id>jars</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>build-classpath</goal>
+            </goals>
+            <configuration>
+              <includeScope>runtime</includeScope>
+              <prefix>lib</prefix>
+              <fileSeparator>/</fileSeparator>
+              <pathSeparator>:</pathSeparator>
+              <outputProperty>kvorum.jars</outputProperty>
+              <silent>true</silent>
+            </configuration>
+          </execution>
         </executions>
       </plugin>
       <!-- Pages for man, from the words that commands and settings have for themselves -->

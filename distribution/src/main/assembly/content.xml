@@ -50,6 +50,16 @@
       <outputDirectory>plugins</outputDirectory>
     </fileSet>
   </fileSets>
+  <files>
+    <!-- The launchers tell this build's jars from others by this list -->
+    <file>
+      <source>src/main/assembly/jars.txt</source>
+      <outputDirectory>lib</outputDirectory>
+      <filtered>true</filtered>
+      <lineEnding>unix</lineEnding>
+      <fileMode>0644</fileMode>
+    </file>
+  </files>
   <dependencySets>
     <dependencySet>
       <outputDirectory>lib</outputDirectory>

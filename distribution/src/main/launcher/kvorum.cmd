@@ -10,6 +10,10 @@ echo kvorum: JAVA_HOME has no bin\java.exe; using the java on the PATH 1>&2
 set "_kv_java=java"
 :run
 
+rem The first jar in this list names the build's other jars in its manifest, so jars left over from another release cannot hide them.
+set "_kv_first="
+if exist "%_kv_home%\lib\jars.txt" for /f "usebackq delims=:" %%j in ("%_kv_home%\lib\jars.txt") do set "_kv_first=%_kv_home%\%%j;"
+
 rem The user's options lose their quotes here, so that they can be quoted as a whole.
 set "_kv_given=-"
 if defined JAVA_TOOL_OPTIONS set "_kv_given=%_kv_given% %JAVA_TOOL_OPTIONS:"=%"
@@ -50,5 +54,5 @@ set KVORUM_JAVA_OPTS=%KVORUM_JAVA_OPTS:-Dcom.sun.management.=-Dkvorum.unused.%
 
 :start
 "%_kv_java%" -Dsun.net.inetaddr.ttl=1 "@%_kv_home%\conf\jvm.options" "-Dkvorum.home=%_kv_home%" ^
-  %_kv_collector% %_kv_heap% %KVORUM_JAVA_OPTS% -cp "%_kv_home%\lib\*" io.kvorum.server.Main %*
+  %_kv_collector% %_kv_heap% %KVORUM_JAVA_OPTS% -cp "%_kv_first%%_kv_home%\lib\*" io.kvorum.server.Main %*
 exit /b %ERRORLEVEL%

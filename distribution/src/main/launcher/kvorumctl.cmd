@@ -10,6 +10,10 @@ echo kvorumctl: JAVA_HOME has no bin\java.exe; using the java on the PATH 1>&2
 set "_kv_java=java"
 :run
 
+rem The first jar in this list names the build's other jars in its manifest, so jars left over from another release cannot hide them.
+set "_kv_first="
+if exist "%_kv_home%\lib\jars.txt" for /f "usebackq delims=:" %%j in ("%_kv_home%\lib\jars.txt") do set "_kv_first=%_kv_home%\%%j;"
+
 rem The user's options lose their quotes here, so that they can be quoted as a whole.
 set "_kv_given=-"
 if defined JAVA_TOOL_OPTIONS set "_kv_given=%_kv_given% %JAVA_TOOL_OPTIONS:"=%"
@@ -27,5 +31,5 @@ if not "%_kv_given:+UseShenandoahGC=%"=="%_kv_given%" set "_kv_collector="
 rem Java converts its arguments to the system's code page. With this copy, the program notices if characters were lost.
 set _kv_arguments=%*
 "%_kv_java%" -XX:TieredStopAtLevel=1 %_kv_collector% -XX:-UsePerfData -Djdk.console=java.base ^
-  %KVORUMCTL_JAVA_OPTS% -cp "%_kv_home%\lib\*" io.kvorum.ctl.Main kvorumctl %*
+  %KVORUMCTL_JAVA_OPTS% -cp "%_kv_first%%_kv_home%\lib\*" io.kvorum.ctl.Main kvorumctl %*
 exit /b %ERRORLEVEL%

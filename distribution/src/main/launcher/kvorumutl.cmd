@@ -10,6 +10,10 @@ echo kvorumutl: JAVA_HOME has no bin\java.exe; using the java on the PATH 1>&2
 set "_kv_java=java"
 :run
 
+rem The first jar in this list names the build's other jars in its manifest, so jars left over from another release cannot hide them.
+set "_kv_first="
+if exist "%_kv_home%\lib\jars.txt" for /f "usebackq delims=:" %%j in ("%_kv_home%\lib\jars.txt") do set "_kv_first=%_kv_home%\%%j;"
+
 rem The user's options lose their quotes here, so that they can be quoted as a whole.
 set "_kv_given=-"
 if defined JAVA_TOOL_OPTIONS set "_kv_given=%_kv_given% %JAVA_TOOL_OPTIONS:"=%"
@@ -30,5 +34,5 @@ set _kv_arguments=%*
   --add-opens=java.base/java.lang.reflect=ALL-UNNAMED --add-opens=java.base/sun.nio.ch=ALL-UNNAMED ^
   --add-exports=java.base/jdk.internal.ref=ALL-UNNAMED --enable-native-access=ALL-UNNAMED ^
   -Dsun.misc.unsafe.memory.access=allow "-Dkvorum.home=%_kv_home%" ^
-  %KVORUMUTL_JAVA_OPTS% -cp "%_kv_home%\lib\*" io.kvorum.utl.Main kvorumutl %*
+  %KVORUMUTL_JAVA_OPTS% -cp "%_kv_first%%_kv_home%\lib\*" io.kvorum.utl.Main kvorumutl %*
 exit /b %ERRORLEVEL%

@@ -107,6 +107,16 @@ final class ServerProjectIT {
                 .containsPattern("storage: rocksdb +# default of this build");
     }
 
+    /** {@code LeftoverJarsIT} tests what the launchers do with it. RocksDB's jar has no version in its name, and is overwritten. */
+    @Test
+    void theListOfJarsNamesThoseOfThisBuild() throws IOException {
+        String[] jars = home.resolve("lib").toFile().list((lib, name) -> name.matches(".*-\\d.*\\.jar"));
+
+        assertThat(Files.readString(home.resolve("lib/jars.txt")).split(":", -1))
+                .contains("lib/" + NAME + ".jar")
+                .containsAll(Stream.of(jars).map(jar -> "lib/" + jar).toList());
+    }
+
     @Test
     void theImageHasTheFilesOfTheArchiveWhereTheChartExpectsThem() throws IOException {
         assumeTrue(hasJib(), "Jib has not been downloaded; build once with -Pimage");

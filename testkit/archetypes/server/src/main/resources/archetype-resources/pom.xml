@@ -202,6 +202,14 @@
                   </filterchain>
                 </loadresource>
                 <fail if="twice" message="Two dependencies are named #[[${twice}]]#. Give one of them another artifact ID."/>
+                <!-- The launchers tell this build's jars from others by this list -->
+                <pathconvert property="listed" refid="maven.runtime.classpath" pathsep=":" dirsep="/">
+                  <chainedmapper>
+                    <flattenmapper/>
+                    <globmapper from="*.jar" to="lib/*.jar"/>
+                  </chainedmapper>
+                </pathconvert>
+                <echo file="${project.build.directory}/jars.txt" message="lib/${project.artifactId}-${project.version}.jar:#[[${listed}]]#"/>
                 <java classname="io.kvorum.server.Main" classpathref="maven.runtime.classpath" fork="true" failonerror="true"
                       outputproperty="help" logError="true">
                   <arg value="--help"/>

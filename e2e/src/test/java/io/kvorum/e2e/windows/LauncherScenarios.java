@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -24,6 +25,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.jar.JarEntry;
+import java.util.jar.JarOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
@@ -123,6 +126,33 @@ final class LauncherScenarios {
             ProcessBuilder launcher = launcher(program, "--no-such-flag");
             launcher.environment().put("PATH", launcher.environment().remove("JAVA_HOME") + "\\bin");
             assertThat(run(program.equals("kvorum") ? 2 : 1, launcher)).contains("no-such-flag");
+        }
+    }
+
+    /** The older main classes cannot be loaded, so a launcher that uses them fails. */
+    @Test
+    void jarsLeftOverFromAnotherReleaseAreNotUsed() throws Exception {
+        Path lib = Files.createDirectory(directory.resolve("lib"));
+        for (String folder : List.of("bin", "conf", "lib")) {
+            Path copy = Files.createDirectories(directory.resolve(folder));
+            try (DirectoryStream<Path> files =
+                    Files.newDirectoryStream(BIN.resolveSibling(folder), "*.{cmd,options,jar,txt}")) {
+                for (Path file : files) {
+                    Files.copy(file, copy.resolve(file.getFileName()));
+                }
+            }
+        }
+        try (JarOutputStream jar = new JarOutputStream(Files.newOutputStream(lib.resolve("a-leftover-1.jar")))) {
+            for (String program : List.of("server", "ctl", "utl")) {
+                jar.putNextEntry(new JarEntry("io/kvorum/" + program + "/Main.class"));
+            }
+        }
+
+        for (String program : List.of("kvorum", "kvorumctl", "kvorumutl")) {
+            ProcessBuilder launcher = launcher(program, program.equals("kvorum") ? "--version" : "version");
+            launcher.command()
+                    .set(0, directory.resolve("bin/" + program + ".cmd").toString());
+            assertThat(run(0, launcher)).containsIgnoringCase("version");
         }
     }
 

@@ -14,11 +14,14 @@ public final class InstalledPlugins {
     private InstalledPlugins() {}
 
     /**
-     * Loads all plug-ins.
+     * Loads all plug-ins, and warns of jars that another release has left in {@code lib}.
      *
      * @param folder the directory to search besides the class path; defaults to the distribution's {@code plugins} directory
      */
     public static PluginRegistry registry(Optional<Path> folder) {
+        Optional.ofNullable(System.getProperty(HOME_PROPERTY))
+                .map(home -> PluginFiles.jarsAt(Path.of(home, "lib")))
+                .ifPresent(jars -> JarChecks.warnOfOtherVersions(jars, InstalledPlugins.class.getClassLoader()));
         return PluginRegistry.of(PluginLoader.load(InstalledPlugins.class.getClassLoader(), orDefault(folder)));
     }
 

@@ -66,7 +66,13 @@
         <filter token="hdrhistogram.version" value="${hdrhistogram.version}"/>
         <filter token="picocli.version" value="${picocli.version}"/>
         <filter token="protoc.version" value="${protoc.version}"/>
+        <filter token="slf4j.version" value="${slf4j.version}"/>
         <filter token="version" value="${project.version}"/>
+      </filterset>
+    </copy>
+    <copy file="../MyServerIT.java.vm" tofile="${templates}/src/test/java/MyServerIT.java" encoding="UTF-8" overwrite="true">
+      <filterset>
+        <filter token="flag" value="${flag}"/>
       </filterset>
     </copy>
     <adopt files="${example.sources}" folder="src/main/java"/>

@@ -8,6 +8,8 @@
     <kvorum.version>@version@</kvorum.version>
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
+    <skipTests>false</skipTests>
+    <skipITs>${skipTests}</skipITs>
   </properties>
 
   <dependencies>
@@ -16,6 +18,12 @@
       <groupId>io.kvorum</groupId>
       <artifactId>kvorum-spi</artifactId>
       <version>${kvorum.version}</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.slf4j</groupId>
+      <artifactId>slf4j-api</artifactId>
+      <version>@slf4j.version@</version>
       <scope>provided</scope>
     </dependency>
 #if ("@point@" == "client-transport" || "@point@" == "interceptor" || "@point@" == "service")
@@ -166,6 +174,44 @@
               <outputDirectory>${project.build.directory}/plugins/${project.artifactId}</outputDirectory>
             </configuration>
           </execution>
+          <execution>
+            <id>server</id>
+            <phase>pre-integration-test</phase>
+            <goals>
+              <goal>unpack</goal>
+            </goals>
+            <configuration>
+              <skip>${skipITs}</skip>
+              <artifactItems>
+                <artifactItem>
+                  <groupId>io.kvorum</groupId>
+                  <artifactId>kvorum-distribution</artifactId>
+                  <version>${kvorum.version}</version>
+                  <type>tar.gz</type>
+                </artifactItem>
+              </artifactItems>
+              <outputDirectory>${project.build.directory}</outputDirectory>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <!-- Runs MyServerIT, which starts that server with the plug-in's folder -->
+      <plugin>
+        <artifactId>maven-failsafe-plugin</artifactId>
+        <version>3.6.1</version>
+        <configuration>
+          <systemPropertyVariables>
+            <server.home>${project.build.directory}/kvorum-${kvorum.version}</server.home>
+            <server.plugins>${project.build.directory}/plugins</server.plugins>
+          </systemPropertyVariables>
+        </configuration>
+        <executions>
+          <execution>
+            <goals>
+              <goal>integration-test</goal>
+              <goal>verify</goal>
+            </goals>
+          </execution>
         </executions>
       </plugin>
     </plugins>
@@ -179,6 +225,8 @@
         <compare.settings>--@flag@=${artifactId}</compare.settings>
         <compare.options/>
         <seeds>20</seeds>
+        <!-- The report starts servers with the plug-in itself -->
+        <skipITs>true</skipITs>
         <!-- A new directory for each build, so that the report never shows the tests of an earlier one -->
         <maven.build.timestamp.format>yyyyMMdd-HHmmss</maven.build.timestamp.format>
         <compare.tests>target/surefire-reports/${maven.build.timestamp}</compare.tests>
@@ -201,20 +249,8 @@
             <executions>
               <execution>
                 <id>server</id>
-                <phase>package</phase>
-                <goals>
-                  <goal>unpack</goal>
-                </goals>
                 <configuration>
-                  <artifactItems>
-                    <artifactItem>
-                      <groupId>io.kvorum</groupId>
-                      <artifactId>kvorum-distribution</artifactId>
-                      <version>${kvorum.version}</version>
-                      <type>tar.gz</type>
-                    </artifactItem>
-                  </artifactItems>
-                  <outputDirectory>${project.build.directory}</outputDirectory>
+                  <skip>false</skip>
                 </configuration>
               </execution>
               <!-- Its other libraries are the server's. As a dependency, it would get the versions of this project instead -->

@@ -27,6 +27,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class PluginProjectIT {
     private static final Pattern TESTS_RUN =
             Pattern.compile("Tests run: (\\d+), Failures: (\\d+), Errors: 0, Skipped: \\d+\n");
+    private static final String SERVER_TEST_PASSED =
+            "Tests run: 1, Failures: 0, Errors: 0, Skipped: 0.* in com.example.mine.MyServerIT";
 
     @TempDir
     static Path directory;
@@ -48,8 +50,12 @@ final class PluginProjectIT {
                 points.stream().allMatch(point -> build.has("kvorum-archetype-" + point)),
                 "the archetypes are not packaged");
         generate();
+        replace(
+                project("peer-transport").resolve("src/main/java/com/example/mine/MinePlugin.java"),
+                "return new MineTransport",
+                "org.slf4j.LoggerFactory.getLogger(getClass()).warn(\"mine has logged\"); return new MineTransport");
 
-        writePom("<modules>" + forEachPoint("<module>%s/mine</module>") + "</modules>");
+        writeModules(points);
         String output = build.run(
                 directory,
                 "test",
@@ -57,7 +63,7 @@ final class PluginProjectIT {
                 "-Dtest=*ContractTest,*FuzzTest",
                 "-Dmaven.test.failure.ignore",
                 "-DargLine=-XX:TieredStopAtLevel=1");
-        outputs = Stream.of(output.split("Building mine ")).skip(1).toList();
+        outputs = outputOfEach(output);
     }
 
     /** Runs the first command of the pages, which differ only in the archetype. */
@@ -124,19 +130,66 @@ final class PluginProjectIT {
                 .containsPattern("Failures: 0, Errors: 0, Skipped: 0.* in com.example.mine.MyFuzzTest");
     }
 
+    @Test
+    void theServerTestLoadsTheBuiltJarAndNoticesALibraryThatOnlyTheOtherTestsHave() throws Exception {
+        Files.createDirectory(directory.resolve("incomplete"));
+        Path incomplete = project("incomplete");
+        build.copy(project("interceptor"), incomplete);
+        replace(
+                incomplete.resolve("src/main/java/com/example/mine/MinePlugin.java"),
+                "return new MineInterceptor",
+                "org.pcollections.TreePVector.empty(); return new MineInterceptor");
+        addLibrary(incomplete, "provided");
+
+        assertThat(runServerTests(1, List.of("peer-transport", "incomplete")))
+                .satisfiesExactly(
+                        passed -> assertThat(passed).contains("mine has logged").containsPattern(SERVER_TEST_PASSED),
+                        failed -> assertThat(failed)
+                                .contains("did not start", "it needs the class org.pcollections.TreePVector"));
+    }
+
+    @Tag("deep")
+    @Test
+    void everyProjectPassesItsServerTest() throws Exception {
+        assertThat(runServerTests(0, points))
+                .hasSameSizeAs(points)
+                .allSatisfy(output -> assertThat(output).containsPattern(SERVER_TEST_PASSED));
+    }
+
+    /** Returns the output of each project. */
+    private static List<String> runServerTests(int status, List<String> projects)
+            throws IOException, InterruptedException {
+        writeModules(projects);
+        return outputOfEach(build.run(
+                status,
+                directory,
+                "verify",
+                "-Dtest=None",
+                "-Dsurefire.failIfNoSpecifiedTests=false",
+                "-DargLine=-XX:TieredStopAtLevel=1"));
+    }
+
+    private static List<String> outputOfEach(String output) {
+        return Stream.of(output.split("Building mine ")).skip(1).toList();
+    }
+
+    private static void addLibrary(Path project, String scope) throws IOException {
+        String version = Files.readString(Page.ROOT.resolve("pom.xml")).split("</?pcollections.version>", -1)[1];
+        replace(
+                project.resolve("pom.xml"),
+                "<!-- The server has it -->",
+                "<dependency><groupId>org.pcollections</groupId><artifactId>pcollections</artifactId><version>"
+                        + version + "</version><scope>" + scope + "</scope></dependency>");
+    }
+
     @Tag("deep")
     @Test
     @EnabledOnOs(OS.LINUX)
     void withThatDecisionMadeItIsTestedSimulatedPackagedAndCompared() throws Exception {
         Path project = project("storage");
         Path source = project.resolve("src/main/java/com/example/mine/MineStorage.java");
-        String libraryVersion = Files.readString(Page.ROOT.resolve("pom.xml")).split("</?pcollections.version>")[1];
         replace(source, "// TODO STO-5", "frozen = true; //");
-        replace(
-                project.resolve("pom.xml"),
-                "<!-- The server has it -->",
-                "<dependency><groupId>org.pcollections</groupId><artifactId>pcollections</artifactId><version>"
-                        + libraryVersion + "</version></dependency>");
+        addLibrary(project, "compile");
 
         String output = report(
                 0, project, "--checks=rules,simulation,performance --quick --rounds=1 --seconds=0.2 --store-keys=300");
@@ -214,6 +267,12 @@ final class PluginProjectIT {
 
     private static String forEachPoint(String format) {
         return points.stream().map(format::formatted).collect(Collectors.joining());
+    }
+
+    private static void writeModules(List<String> projects) throws IOException {
+        writePom(projects.stream()
+                .map("<module>%s/mine</module>"::formatted)
+                .collect(Collectors.joining("", "<modules>", "</modules>")));
     }
 
     private static void writePom(String content) throws IOException {

@@ -100,7 +100,8 @@ final class MemberModule extends AbstractModule {
                 files,
                 Engine.keyspaces(),
                 RequestSizes.commandBytes(configuration.get(MemberSettings.MAX_REQUEST_BYTES)));
-        StorageBackend plugin = part.call(() -> factory.create(configuration.of(part), context));
+        StorageBackend plugin =
+                part.create(StorageBackend.class, () -> factory.create(configuration.of(part), context));
         long heap = PartSettings.heapBytes(configuration.get(PartSettings.MEMORY_BUDGET_BYTES));
         return new StorageStack(
                 plugin,

@@ -103,7 +103,8 @@ public record PeerParts(Configuration configuration, Part part) {
 
     private PeerTransport create(Context context) {
         PeerTransportFactory factory = (PeerTransportFactory) part.factory();
-        PeerTransport transport = part.call(() -> factory.create(configuration.of(part), context));
+        PeerTransport transport =
+                part.create(PeerTransport.class, () -> factory.create(configuration.of(part), context));
         if (context.listenUrls().stream().noneMatch(UrlList::isSecure) || part.call(factory::securesPeers)) {
             return transport;
         }

@@ -74,6 +74,13 @@ final class LeftoverJarsIT {
     }
 
     @Test
+    void aPatchStillOverridesTheBuildsFiles() throws IOException {
+        writeJar("lib/0-patch.jar", "META-INF/kvorum/commit.txt");
+
+        assertThat(run("kvorum", "--version")).contains("commit lib_0_patch_jar");
+    }
+
+    @Test
     void theToolsUseTheirOwnJars() throws IOException {
         writeJar("lib/kvorum-ctl-0.0.1.jar", "io/kvorum/ctl/Main.class");
         writeJar("lib/kvorum-utl-0.0.1.jar", "io/kvorum/utl/Main.class");

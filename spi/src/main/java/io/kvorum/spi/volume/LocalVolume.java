@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 final class LocalVolume implements Volume {
     static final LocalVolume INSTANCE = new LocalVolume();
 
-    private static final boolean POSIX =
+    static final boolean POSIX =
             FileSystems.getDefault().supportedFileAttributeViews().contains("posix");
 
     /**

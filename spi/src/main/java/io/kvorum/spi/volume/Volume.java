@@ -79,6 +79,8 @@ public interface Volume {
 
     /**
      * Locks a file until the result is closed or the process exits. Do not open the file meanwhile: on POSIX, closing it releases the lock.
+     * The local volume then takes an exclusive lock again, and returns a {@link VolumeLock} that tells whether another process was faster.
+     * A member stops if it loses a lock that a plug-in has taken through its context's volume.
      *
      * @param shared false creates the file and stores the process ID in it; true changes nothing, and admits shared locks of other processes
      * @throws VolumeLockedException if this process or another one holds the lock

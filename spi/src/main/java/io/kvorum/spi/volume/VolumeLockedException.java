@@ -20,7 +20,7 @@ public final class VolumeLockedException extends IOException {
         this.processId = processId;
     }
 
-    /** This process if it holds the lock, otherwise the last process that locked the file exclusively; 0 if unknown. */
+    /** This process if it holds the lock, otherwise the last other process that locked the file exclusively; 0 if unknown. */
     public long processId() {
         return processId;
     }

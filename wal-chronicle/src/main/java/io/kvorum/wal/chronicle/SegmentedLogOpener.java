@@ -57,9 +57,14 @@ final class SegmentedLogOpener implements WalOpener {
                 throw failure;
             }
         } catch (VolumeLockedException locked) {
+            long holder = locked.processId();
             throw new ComponentException(
-                    "the log in " + directory + " is in use by the process with pid " + locked.processId()
-                            + "; stop it first, or choose another directory with --wal-dir",
+                    "the log in " + directory + " is in use by "
+                            + (holder == 0 ? "another process" : "the process with pid " + holder)
+                            + (holder == ProcessHandle.current().pid()
+                                    ? ", which is this JVM; close the member that holds it"
+                                    : "; stop it")
+                            + " first, or choose another directory with --wal-dir",
                     locked);
         } catch (IOException failure) {
             throw new ComponentException("cannot open the log in " + directory + ": " + failure, failure);

@@ -55,6 +55,7 @@ public final class DataDirectory implements AutoCloseable {
     private final Map<Path, String> keys = new LinkedHashMap<>();
 
     private final FormerLayout former;
+    private final HeldLocks locks = new HeldLocks();
     private DirectoryLock lock = DirectoryLock.NONE;
     private Optional<NodeIdentity> identity = Optional.empty();
 
@@ -96,7 +97,7 @@ public final class DataDirectory implements AutoCloseable {
         Volumes.createDirectoryDurably(volume, places.member());
         // Before the lock, so that a volume that is mounted in between is noticed.
         keys.put(places.member(), volume.identity(places.member()));
-        lock = DirectoryLock.take(volume, directory, places.lock(), false);
+        lock = DirectoryLock.take(locks.guard(volume), directory, places.lock(), false);
         // A killed process may have renamed a file without syncing the name, and this one is about to rely on it.
         volume.syncDirectory(places.member());
         walDirectory.ifPresent(this::prepareWalDirectory);
@@ -284,19 +285,28 @@ public final class DataDirectory implements AutoCloseable {
 
     /** Refuses to open or change files once this directory {@link #isReplaced}. */
     public Volume volume() {
-        return new VolumeDecorator(volume) {
+        return new VolumeDecorator(locks.guard(volume)) {
             @Override
             protected Volume checked() throws IOException {
                 if (isReplaced()) {
-                    throw new IOException(REPLACED + keys.keySet());
+                    throw new IOException(lostLock().orElse(REPLACED + keys.keySet()));
                 }
                 return volume;
             }
         };
     }
 
-    /** Whether the directory that was opened, or that of its log, is no longer at its path. Any thread. */
+    /** Whether the directory that was opened, or that of its log, is no longer at its path, or has a {@link #lostLock}. Any thread. */
     public boolean isReplaced() {
+        return isMoved() || locks.loss().isPresent();
+    }
+
+    /** Why the directory, although still at its path, now belongs to another process. Any thread. */
+    public Optional<String> lostLock() {
+        return locks.loss().filter(reason -> !isMoved());
+    }
+
+    private boolean isMoved() {
         try {
             for (Map.Entry<Path, String> known : keys.entrySet()) {
                 if (!volume.identity(known.getKey()).equals(known.getValue())) {
@@ -312,7 +322,7 @@ public final class DataDirectory implements AutoCloseable {
     /** @throws ComponentException if the directory {@link #isReplaced} */
     public void requireInPlace() {
         if (isReplaced()) {
-            throw new ComponentException(REPLACED + keys.keySet());
+            throw new ComponentException(lostLock().orElse(REPLACED + keys.keySet()));
         }
     }
 

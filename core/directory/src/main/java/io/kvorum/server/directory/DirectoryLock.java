@@ -17,16 +17,18 @@ record DirectoryLock(Closeable lock) implements AutoCloseable {
             return shared && !volume.exists(file) ? NONE : new DirectoryLock(volume.lock(file, shared));
         } catch (VolumeLockedException locked) {
             throw new DirectoryInUseException("data directory " + directory + " is in use by "
-                    + holder(locked.processId()) + "; stop it first, or choose another directory with --data-dir");
+                    + holder(locked.processId()) + " first, or choose another directory with --data-dir");
         }
     }
 
+    /** Names the holder, and how to end it. */
     private static String holder(long process) {
         if (process == ProcessHandle.current().pid()) {
-            return "process " + process;
+            return "process " + process + ", which is this JVM; close the member that holds it";
         }
         // A reader leaves the ID of the last writer in the file.
-        return process > 0 && ProcessHandle.of(process).isPresent() ? ProcessName.of(process) : "another process";
+        boolean known = process > 0 && ProcessHandle.of(process).isPresent();
+        return (known ? ProcessName.of(process) : "another process") + "; stop it";
     }
 
     /** Idempotent. */

@@ -76,8 +76,9 @@ public record ConsensusParts(Configuration configuration, DataDirectory director
                         setting.text(),
                         setting.origin().place()));
         WalOpener opener = part.call(() -> ((WalFactory) part.factory()).create(configuration.of(part), context));
+        WalOpener timed = new TimedWalOpener(replay -> part.call(() -> opener.open(replay)), runtime);
         return new DurabilityCheck(
-                new TimedWalOpener(replay -> part.call(() -> opener.open(replay)), runtime),
+                replay -> new FencedLog(timed.open(replay), directory),
                 part.name(),
                 storage,
                 configuration.parts().storage().name());

@@ -41,8 +41,11 @@ public final class DirectoryWatch {
     }
 
     public static String reason(DataDirectory directory) {
-        return "the data directory " + directory.root() + " or its --wal-dir was replaced while the member was running:"
-                + " a volume was mounted or unmounted there, or the directory was moved or deleted";
+        return directory
+                .lostLock()
+                .orElse("the data directory " + directory.root()
+                        + " or its --wal-dir was replaced while the member was running:"
+                        + " a volume was mounted or unmounted there, or the directory was moved or deleted");
     }
 
     private void check() {

@@ -12,6 +12,7 @@ import java.security.CodeSource;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +25,7 @@ public final class ClientBuilder {
     private Duration keepAliveInterval = Duration.ofSeconds(10);
     private Duration keepAliveTimeout = Duration.ofSeconds(6);
     private @Nullable TlsOptions tls;
+    private Map<String, String> proxyVariables = Map.of();
     private String user = "";
     private Secret password = Secret.NONE;
     private Secret token = Secret.NONE;
@@ -43,6 +45,17 @@ public final class ClientBuilder {
     /** Sets the timeout of a call with one response, across all retries; zero for none. The default is 5 seconds. */
     public ClientBuilder timeout(Duration whole) {
         timeout = notNegative(whole);
+        return this;
+    }
+
+    /**
+     * Connects through the HTTP proxy in {@code HTTPS_PROXY}, except to loopback addresses and to the hosts in {@code NO_PROXY}. If the proxy
+     * fails, or takes more than half a second, the client also tries to connect directly. By default, no proxy is used.
+     *
+     * @param environment usually {@code System.getenv()}
+     */
+    public ClientBuilder proxyVariables(Map<String, String> environment) {
+        proxyVariables = Map.copyOf(environment);
         return this;
     }
 
@@ -198,6 +211,7 @@ public final class ClientBuilder {
                 keepAliveInterval,
                 keepAliveTimeout,
                 tls == null ? TlsOptions.usual() : tls,
+                proxyVariables,
                 user,
                 password,
                 token,

@@ -7,12 +7,15 @@ import io.kvorum.client.http2.Endpoint;
 import io.kvorum.client.http2.Failures;
 import io.kvorum.client.http2.Http2Connection;
 import io.kvorum.client.http2.Http2Stream;
+import io.kvorum.client.http2.HttpProxy;
+import io.kvorum.client.http2.ProxyDial;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
@@ -166,10 +169,14 @@ final class ConnectionPool {
             Dial dial = new Dial(endpoint, tls);
             try {
                 TimeUnit.NANOSECONDS.sleep(delay);
+                Optional<HttpProxy> proxy = HttpProxy.select(endpoint, settings.proxyVariables());
                 Http2Connection made = null;
                 for (int repeats = 0; made == null; repeats++) {
                     try {
-                        made = dial.connect(endpoint.addresses(), Deadline.in(settings.attemptTimeout()));
+                        made = proxy.isPresent()
+                                ? new ProxyDial(endpoint, tls, proxy.get())
+                                        .connect(Deadline.in(settings.attemptTimeout()))
+                                : dial.connect(endpoint.addresses(), Deadline.in(settings.attemptTimeout()));
                     } catch (IOException failure) {
                         if (!endpoint.secure() || !tls.mayRepeatHandshake(failure, repeats)) {
                             throw failure;

@@ -5,6 +5,7 @@ import io.kvorum.client.background.RenewalClock;
 import io.kvorum.client.http2.Endpoint;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 
 /**
@@ -19,6 +20,7 @@ record Settings(
         Duration pingInterval,
         Duration pingTimeout,
         TlsOptions tls,
+        Map<String, String> proxyVariables,
         String user,
         Secret password,
         Secret token,
@@ -43,6 +45,7 @@ record Settings(
                 pingInterval,
                 pingTimeout,
                 tls,
+                proxyVariables,
                 user,
                 password,
                 token,

@@ -11,6 +11,7 @@ import java.net.ConnectException;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 final class AttemptsTest {
@@ -46,6 +47,7 @@ final class AttemptsTest {
                 second,
                 second,
                 TlsOptions.usual(),
+                Map.of(),
                 "",
                 Secret.NONE,
                 Secret.NONE,

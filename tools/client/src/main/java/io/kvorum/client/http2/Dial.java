@@ -21,6 +21,7 @@ public final class Dial {
 
     private final Endpoint endpoint;
     private final Tls tls;
+    private final @Nullable HttpProxy proxy;
     private final List<Thread> attempts = new ArrayList<>();
 
     // Guarded by this
@@ -38,8 +39,14 @@ public final class Dial {
     }
 
     public Dial(Endpoint endpoint, Tls tls) {
+        this(endpoint, tls, null);
+    }
+
+    /** With a proxy, {@link #connect} takes the proxy's addresses. */
+    Dial(Endpoint endpoint, Tls tls, @Nullable HttpProxy proxy) {
         this.endpoint = endpoint;
         this.tls = tls;
+        this.proxy = proxy;
     }
 
     /** Blocks. When it returns or throws, all other attempts are aborted. */
@@ -130,6 +137,9 @@ public final class Dial {
         public void run() {
             try {
                 socket.connect();
+                if (proxy != null) {
+                    proxy.openTunnel(socket, endpoint);
+                }
                 connected(
                         socket,
                         new Http2Connection(

@@ -73,7 +73,8 @@ public final class MakeMirror implements Action {
                 login.name(),
                 login.password(),
                 "",
-                source.directory());
+                source.directory(),
+                source.environment());
         try (Server to = ConnectionFlags.connect(destination, invocation);
                 Server from = flags.connect(flags.endpoints())) {
             new Mirror(from, to, line, invocation).run();

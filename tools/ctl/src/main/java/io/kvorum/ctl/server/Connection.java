@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param user empty to connect without logging in
  * @param token an authentication token that replaces the login; empty for none
  * @param directory against which relative file names are resolved
+ * @param environment the caller's variables, which may name a proxy
  */
 public record Connection(
         List<String> endpoints,
@@ -37,7 +39,8 @@ public record Connection(
         String user,
         String password,
         String token,
-        Path directory) {
+        Path directory,
+        Map<String, String> environment) {
 
     /**
      * TLS settings. Names that were not given are empty.
@@ -103,7 +106,8 @@ public record Connection(
                 user,
                 password,
                 token,
-                directory);
+                directory,
+                environment);
     }
 
     /** Whether endpoints without a scheme use TLS. */
@@ -140,6 +144,7 @@ public record Connection(
                 .largestAnswer(largestAnswer == 0 ? Integer.MAX_VALUE : largestAnswer)
                 .persistent(retriesUnreachable)
                 .balanced(false)
+                .proxyVariables(environment)
                 .user(user, password)
                 .token(token)
                 .warnings(new WarningPrinter(retriesUnreachable ? null : error));

@@ -50,7 +50,8 @@ public final class ConnectionFlags {
                 token.isEmpty() ? login.name() : "",
                 token.isEmpty() ? login.password() : "",
                 token,
-                invocation.directory());
+                invocation.directory(),
+                invocation.environment());
         return new ConnectionFlags(line, invocation, connection);
     }
 

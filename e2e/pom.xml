@@ -325,6 +325,18 @@
               <artifact>com.google.protobuf:protobuf-bom:4.35.0:pom</artifact>
             </configuration>
           </execution>
+          <!-- Only the JVM that UnusualHostIT starts has this TLS provider on its class path -->
+          <execution>
+            <id>tls-provider</id>
+            <phase>pre-integration-test</phase>
+            <goals>
+              <goal>copy</goal>
+            </goals>
+            <configuration>
+              <artifact>org.bouncycastle:bctls-jdk18on:${bouncycastle.version}</artifact>
+              <stripVersion>true</stripVersion>
+            </configuration>
+          </execution>
           <!-- Generated projects use the versions of Caffeine's dependencies that it declares, which this build overrides -->
           <execution>
             <id>caffeine-dependencies</id>

@@ -43,20 +43,22 @@ import org.slf4j.LoggerFactory;
  * }
  * }</pre>
  *
- * <p>It is the same server as the process, with the same settings; it reads no environment and sets no system property,
+ * <p>It is the same server as the process, with the same settings; it takes none from the environment,
  * and it never ends the program. One thing is different: without {@link Builder#cluster} or a peer setting
  * ({@code listen-peer-urls}, {@code initial-cluster}), it is a single member and opens no peer port.
  */
 public final class Kvorum implements AutoCloseable {
     private final Node node;
     private final MemberClient client;
+    private final BuilderMessages messages;
     private final Optional<Path> temporaryDirectory;
     private final CompletableFuture<Void> stopped = new CompletableFuture<>();
     private volatile boolean closed;
 
-    private Kvorum(Node node, Optional<Path> temporaryDirectory, Optional<Consumer<ClientBuilder>> clientOptions) {
+    private Kvorum(Node node, Optional<Path> temporaryDirectory, Builder builder) {
         this.node = node;
-        this.client = new MemberClient(node.clientAddresses(), clientOptions);
+        this.client = new MemberClient(node.clientAddresses(), builder.clientOptions);
+        this.messages = new BuilderMessages(builder.settings);
         this.temporaryDirectory = temporaryDirectory;
         node.halted().thenAccept(stop -> {
             if (!closed) { // a failure while closing is no halt
@@ -66,7 +68,7 @@ public final class Kvorum implements AutoCloseable {
     }
 
     private void reportHalt(Throwable failure) {
-        String reason = "the embedded member has stopped: " + failure.getMessage();
+        String reason = "the embedded member has stopped: " + messages.rewrite(String.valueOf(failure.getMessage()));
         client.fail(reason);
         stopped.completeExceptionally(new ComponentException(reason, failure));
     }
@@ -266,6 +268,8 @@ public final class Kvorum implements AutoCloseable {
             try {
                 ProcessLogging.prepareForEmbedding();
                 return copyWithClusterSettings().startNode();
+            } catch (ComponentException | ConfigurationException failure) {
+                throw new BuilderMessages(settings).rewrite(failure);
             } catch (LinkageError misfit) { // Of the server itself; those of parts have sentences already.
                 throw new ComponentException(Misfit.sentence(misfit, List.of()).orElseGet(misfit::toString), misfit);
             }
@@ -316,13 +320,13 @@ public final class Kvorum implements AutoCloseable {
 
         private Kvorum startNode() {
             if (!temporary) {
-                return new Kvorum(Node.start(configuration(settings), clock), Optional.empty(), clientOptions);
+                return new Kvorum(Node.start(configuration(settings), clock), Optional.empty(), this);
             }
             Path directory = makeTemporaryDirectory();
             Map<String, String> completed = new LinkedHashMap<>(settings);
             completed.put("data-dir", directory.resolve("data").toString());
             try {
-                return new Kvorum(Node.start(configuration(completed), clock), Optional.of(directory), clientOptions);
+                return new Kvorum(Node.start(configuration(completed), clock), Optional.of(directory), this);
             } catch (RuntimeException | Error failure) {
                 deleteTree(directory);
                 throw failure;
@@ -344,7 +348,9 @@ public final class Kvorum implements AutoCloseable {
                     .toArray(String[]::new);
             ConfigurationSources sources = new ConfigurationSources(flags, Map.of());
             if (sources.read(folder -> registry) instanceof Request.Start start) {
-                start.configuration().warnings().forEach(LoggerFactory.getLogger(Kvorum.class)::warn);
+                start.configuration().warnings().stream()
+                        .map(new BuilderMessages(given)::rewrite)
+                        .forEach(LoggerFactory.getLogger(Kvorum.class)::warn);
                 return start.configuration();
             }
             throw new IllegalArgumentException("unknown setting among " + given.keySet());

@@ -1,5 +1,6 @@
 package io.kvorum.tls;
 
+import io.kvorum.formats.JdkTls;
 import io.kvorum.formats.KeyPairs;
 import io.kvorum.spi.tls.InvalidDates;
 import io.kvorum.spi.tls.TlsCredentials;
@@ -129,7 +130,7 @@ final class CredentialsReader {
         List<X509Certificate> certificates = contents.of(listed.file()).certificates();
         warnOfCaDates(listed.file(), certificates);
         try {
-            KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
+            KeyStore store = KeyStore.getInstance("PKCS12");
             store.load(null, null);
             for (int i = 0; i < certificates.size(); i++) {
                 store.setCertificateEntry("authority-" + i, certificates.get(i));
@@ -143,7 +144,7 @@ final class CredentialsReader {
     /** @param store null for the authorities of the machine */
     private static X509ExtendedTrustManager trustManager(KeyStore store) {
         try {
-            TrustManagerFactory factory = TrustManagerFactory.getInstance("PKIX");
+            TrustManagerFactory factory = JdkTls.trustManagerFactory();
             factory.init(store);
             for (TrustManager manager : factory.getTrustManagers()) {
                 if (manager instanceof X509ExtendedTrustManager extended) {

@@ -1,5 +1,6 @@
 package io.kvorum.tls;
 
+import io.kvorum.formats.KeyStoreFile;
 import io.kvorum.formats.PemText;
 import io.kvorum.formats.PemText.Block;
 import io.kvorum.tls.pem.BinaryForm;
@@ -106,6 +107,10 @@ record PemFile(NamedFile name, byte[] content) {
         }
         if (content.length == 0) {
             throw new WrongFileException(name, "is empty");
+        }
+        Optional<String> keyStore = KeyStoreFile.advice(content, name.path());
+        if (keyStore.isPresent()) {
+            throw new WrongFileException(name, keyStore.get());
         }
         if (BinaryForm.isOne(content)) {
             throw new WrongFileException(

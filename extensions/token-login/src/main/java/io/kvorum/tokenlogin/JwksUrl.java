@@ -2,6 +2,7 @@ package io.kvorum.tokenlogin;
 
 import io.kvorum.formats.CertificateNames;
 import io.kvorum.formats.FileText;
+import io.kvorum.formats.KeyStoreFile;
 import io.kvorum.formats.PemText;
 import io.kvorum.formats.ServerUrl;
 import io.kvorum.spi.ComponentException;
@@ -72,7 +73,7 @@ final class JwksUrl implements JwksSource {
 
     private static SSLContext trusting(String caFile) {
         try {
-            KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
+            KeyStore store = KeyStore.getInstance("PKCS12");
             store.load(null, null);
             for (Certificate ca : certificates(Path.of(caFile))) {
                 store.setCertificateEntry("ca" + store.size(), ca);
@@ -96,8 +97,12 @@ final class JwksUrl implements JwksSource {
     private static List<Certificate> certificates(Path file) throws IOException, CertificateException {
         CertificateFactory factory = CertificateFactory.getInstance("X.509");
         List<Certificate> certificates = new ArrayList<>();
-        for (PemText.Block block :
-                PemText.of(FileText.readBytes(file, BYTES_MAX)).blocks()) {
+        byte[] content = FileText.readBytes(file, BYTES_MAX);
+        Optional<String> keyStore = KeyStoreFile.advice(content, file);
+        if (keyStore.isPresent()) {
+            throw new CertificateException("the file " + keyStore.get());
+        }
+        for (PemText.Block block : PemText.of(content).blocks()) {
             if (block.isCertificate() || block.label().equals("PKCS7")) {
                 certificates.addAll(factory.generateCertificates(new ByteArrayInputStream(block.content())));
             }

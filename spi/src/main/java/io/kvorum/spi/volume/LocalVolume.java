@@ -175,6 +175,15 @@ final class LocalVolume implements Volume {
     }
 
     private record LocalFile(FileChannel channel, Path path) implements VolumeFile {
+        /** The JDK copies a heap buffer to direct memory, which may be scarce, and keeps that memory for the thread. */
+        private static final int HEAP_PIECE_BYTES = 256 * 1024;
+
+        private static ByteBuffer piece(ByteBuffer whole) {
+            return whole.slice(
+                    whole.position(),
+                    whole.isDirect() ? whole.remaining() : Math.min(whole.remaining(), HEAP_PIECE_BYTES));
+        }
+
         @Override
         public long length() throws IOException {
             return channel.size();
@@ -184,9 +193,11 @@ final class LocalVolume implements Volume {
         public boolean read(ByteBuffer target, long position) throws IOException {
             long offset = position - target.position();
             while (target.hasRemaining()) {
-                if (channel.read(target, offset + target.position()) < 0) {
+                int count = channel.read(piece(target), offset + target.position());
+                if (count < 0) {
                     return false;
                 }
+                target.position(target.position() + count);
             }
             return true;
         }
@@ -195,7 +206,9 @@ final class LocalVolume implements Volume {
         public void write(ByteBuffer source, long position) throws IOException {
             try {
                 for (long at = position; source.hasRemaining(); ) {
-                    at += channel.write(source, at);
+                    int count = channel.write(piece(source), at);
+                    source.position(source.position() + count);
+                    at += count;
                 }
             } catch (IOException failure) {
                 throw channel.isOpen() ? classify(failure, path, source.remaining()) : failure;

@@ -17,6 +17,8 @@ import io.kvorum.transport.grpc.http2.GrpcConnections;
 import io.kvorum.transport.grpc.wire.ServedMethod;
 import io.kvorum.transport.netty.ClientListener;
 import io.kvorum.transport.netty.ProtocolGate;
+import io.kvorum.transport.netty.socket.HeapBuffers;
+import io.netty.channel.ChannelOption;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
@@ -125,6 +127,7 @@ final class GrpcClientTransport implements ClientTransport {
                 // No maxRstFramesPerWindow: it also counts resets that end streams normally. See AbuseLimits.
                 .permitKeepAliveTime(settings.keepAliveMinTime().toNanos(), TimeUnit.NANOSECONDS)
                 .permitKeepAliveWithoutCalls(false);
+        HeapBuffers.allocator().ifPresent(heap -> builder.withChildOption(ChannelOption.ALLOCATOR, heap));
         if (!settings.keepAliveInterval().isZero()) {
             builder.keepAliveTime(settings.keepAliveInterval().toNanos(), TimeUnit.NANOSECONDS)
                     .keepAliveTimeout(settings.keepAliveTimeout().toNanos(), TimeUnit.NANOSECONDS);

@@ -26,8 +26,9 @@ final class ClaimsReader implements Deserializer<Map<String, ?>> {
             List.of("iss", "sub", "aud", EXPIRATION, NOT_BEFORE, "iat", "jti");
     private static final String HIDDEN = "claim ";
 
-    private final Deserializer<?> json =
-            ServiceLoader.load(Deserializer.class).findFirst().orElseThrow();
+    private final Deserializer<?> json = ServiceLoader.load(Deserializer.class, Deserializer.class.getClassLoader())
+            .findFirst()
+            .orElseThrow();
 
     @Override
     @Deprecated

@@ -7,6 +7,7 @@ import io.kvorum.spi.client.Endpoint.Traffic;
 import io.kvorum.spi.runtime.MemoryBudget;
 import io.kvorum.spi.runtime.Metrics;
 import io.kvorum.spi.tls.TlsIdentity;
+import io.kvorum.transport.netty.socket.HeapBuffers;
 import io.kvorum.transport.netty.tls.HandshakeThreads;
 import io.kvorum.transport.netty.tls.TlsListener;
 import io.netty.bootstrap.ServerBootstrap;
@@ -169,6 +170,7 @@ public final class ClientListener implements AutoCloseable {
                         initializer.accept(connection);
                     }
                 });
+        HeapBuffers.allocator().ifPresent(heap -> bootstrap.childOption(ChannelOption.ALLOCATOR, heap));
         if (address.address() instanceof UnixDomainSocketAddress) {
             return bootstrap;
         }

@@ -1,6 +1,7 @@
 package io.kvorum.client.http2;
 
 import io.kvorum.formats.KeyPairs;
+import io.kvorum.formats.KeyStoreFile;
 import io.kvorum.formats.PemText;
 import io.kvorum.formats.PemText.Block;
 import io.kvorum.formats.Pkcs8;
@@ -18,6 +19,7 @@ import java.security.cert.CertificateFactory;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
@@ -87,8 +89,14 @@ public final class PemFiles {
 
     /** The decoded content of the wanted blocks, in file order. */
     private static List<byte[]> blocks(Path file, Predicate<Block> wanted) throws IOException {
+        byte[] content = Files.readAllBytes(file);
+        Optional<String> keyStore = KeyStoreFile.advice(content, file);
+        if (keyStore.isPresent()) {
+            throw new IOException(
+                    "it " + keyStore.get() + " (Java code can instead load it, and call TlsOptions.withManagers)");
+        }
         try {
-            return PemText.of(Files.readAllBytes(file)).blocks().stream()
+            return PemText.of(content).blocks().stream()
                     .filter(wanted)
                     .map(PemFiles::content)
                     .toList();

@@ -43,7 +43,7 @@ final class OutgoingMessages {
         return pieces.all();
     }
 
-    /** Direct buffers, so that a large response is copied only once. */
+    /** Direct buffers unless direct memory is scarce, so that a large response is copied only once. */
     private static final class Pieces extends OutputStream {
         private final ByteBufAllocator allocator;
         private final Deque<ByteBuf> filled = new ArrayDeque<>();
@@ -58,7 +58,7 @@ final class OutgoingMessages {
 
         private ByteBuf next() {
             int size = Math.min(missing, PIECE_BYTES);
-            ByteBuf piece = allocator.directBuffer(size, size);
+            ByteBuf piece = allocator.buffer(size, size);
             filled.add(piece);
             return piece;
         }

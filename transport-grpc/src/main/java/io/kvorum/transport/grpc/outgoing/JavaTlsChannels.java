@@ -7,10 +7,12 @@ import io.grpc.netty.GrpcSslContexts;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.NettySslContextChannelCredentials;
 import io.kvorum.api.tls.JavaTlsCredentials;
+import io.kvorum.formats.JdkTls;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
+import java.security.Provider;
 import java.util.Collection;
 import java.util.Set;
 import javax.net.ssl.SSLException;
@@ -45,7 +47,10 @@ public final class JavaTlsChannels extends ManagedChannelProvider {
         if (!(credentials instanceof JavaTlsCredentials known)) {
             return NewChannelBuilderResult.error("only for credentials of Java's own TLS");
         }
-        SslContextBuilder context = GrpcSslContexts.configure(SslContextBuilder.forClient(), SslProvider.JDK)
+        Provider jdk = JdkTls.provider();
+        SslContextBuilder context = (jdk == null
+                        ? GrpcSslContexts.configure(SslContextBuilder.forClient(), SslProvider.JDK)
+                        : GrpcSslContexts.configure(SslContextBuilder.forClient(), jdk))
                 .trustManager(known.trustManager());
         known.keyManager().ifPresent(context::keyManager);
         try {

@@ -51,7 +51,7 @@ public final class FileWindow {
             return false;
         }
         if (length > buffer.capacity()) {
-            buffer = ByteBuffer.allocateDirect(length).order(ByteOrder.LITTLE_ENDIAN);
+            buffer = ByteBuffer.allocate(length).order(ByteOrder.LITTLE_ENDIAN);
         }
         buffer.clear();
         start = position;

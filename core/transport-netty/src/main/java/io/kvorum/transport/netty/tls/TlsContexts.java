@@ -1,5 +1,6 @@
 package io.kvorum.transport.netty.tls;
 
+import io.kvorum.formats.JdkTls;
 import io.kvorum.spi.ComponentException;
 import io.kvorum.spi.tls.TlsCredentials;
 import io.kvorum.spi.tls.TlsIdentity;
@@ -129,6 +130,7 @@ public final class TlsContexts {
                     .protocols(credentials.protocols())
                     .ciphers(suites, SupportedCipherSuiteFilter.INSTANCE)
                     .sslProvider(provider)
+                    .sslContextProvider(provider == SslProvider.JDK ? JdkTls.provider() : null)
                     .applicationProtocolConfig(new ApplicationProtocolConfig(
                             Protocol.ALPN,
                             SelectorFailureBehavior.NO_ADVERTISE,

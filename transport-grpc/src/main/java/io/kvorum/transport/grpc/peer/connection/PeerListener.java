@@ -7,6 +7,7 @@ import io.grpc.netty.NettyServerBuilder;
 import io.kvorum.spi.ComponentException;
 import io.kvorum.transport.grpc.peer.wire.ArrivingBytes;
 import io.kvorum.transport.grpc.peer.wire.PeerMethod;
+import io.kvorum.transport.netty.socket.HeapBuffers;
 import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;
@@ -90,6 +91,7 @@ public final class PeerListener {
                 .keepAliveTime(PeerConnections.KEEP_ALIVE_SECONDS, TimeUnit.SECONDS)
                 .keepAliveTimeout(
                         environment.timeout(PeerConnections.KEEP_ALIVE_TIMEOUT).toMillis(), TimeUnit.MILLISECONDS);
+        HeapBuffers.allocator().ifPresent(heap -> builder.withChildOption(ChannelOption.ALLOCATOR, heap));
         server = builder.build();
         try {
             server.start();

@@ -3,10 +3,12 @@ package io.kvorum.transport.grpc.peer.connection;
 import io.grpc.netty.NettyChannelBuilder;
 import io.kvorum.spi.ComponentException;
 import io.kvorum.spi.peer.PeerContext;
+import io.kvorum.transport.netty.socket.HeapBuffers;
 import io.kvorum.transport.netty.tls.HandshakeThreads;
 import io.kvorum.transport.netty.tls.TlsContexts;
 import io.kvorum.transport.netty.tls.TlsListener;
 import io.netty.channel.ChannelHandler;
+import io.netty.channel.ChannelOption;
 import io.netty.handler.ssl.ApplicationProtocolNames;
 import io.netty.handler.ssl.SslContext;
 import java.util.List;
@@ -88,6 +90,7 @@ public final class PeerSecurity implements AutoCloseable {
     /** Begins to describe a connection to another member. */
     NettyChannelBuilder connection(PeerAddress address) {
         NettyChannelBuilder builder = PeerResolver.channelTo(address);
+        HeapBuffers.allocator().ifPresent(heap -> builder.withOption(ChannelOption.ALLOCATOR, heap));
         return address.secure()
                 ? builder.sslContext(context())
                         .offloadExecutor(handshakes)

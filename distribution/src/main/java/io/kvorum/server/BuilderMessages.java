@@ -3,6 +3,7 @@ package io.kvorum.server;
 import io.kvorum.server.config.source.ConfigurationException;
 import io.kvorum.server.config.source.Problem;
 import io.kvorum.spi.ComponentException;
+import java.util.List;
 import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
@@ -22,13 +23,15 @@ final class BuilderMessages {
 
     /** @param settings as given to the builder. They show where a value with spaces or punctuation ends */
     BuilderMessages(Map<String, String> settings) {
-        String given = settings.values().stream()
+        List<String> values = settings.values().stream()
                 .filter(value -> value != null && !value.isEmpty())
                 .sorted((one, other) -> other.length() - one.length())
                 .map(value -> Pattern.quote(value) + "|")
-                .collect(Collectors.joining());
-        flags = Pattern.compile(
-                OTHER_FLAGS + "|(?<![^\\s(])--([a-z][a-z0-9-]*)(?:=(" + given + "\\S*?))?(?=[,;:.?)]*(?:\\s|$))");
+                .toList();
+        String withDashes =
+                values.stream().filter(value -> value.contains(" --")).collect(Collectors.joining());
+        flags = Pattern.compile(withDashes + OTHER_FLAGS + "|(?<![^\\s(])--([a-z][a-z0-9-]*)(?:=("
+                + String.join("", values) + "\\S*?))?(?=[,;:.?)]*(?:\\s|$))");
     }
 
     String rewrite(String message) {

@@ -29,7 +29,7 @@ final class GrpcTransportsTest {
     void selectingBothIsRejected() {
         assertThatThrownBy(() -> with("grpc-direct,http,grpc").start().close())
                 .isInstanceOf(ComponentException.class)
-                .hasMessageContaining("--client-transports includes both grpc and grpc-direct");
+                .hasMessageContaining("setting(\"client-transports\", ...) includes both grpc and grpc-direct");
     }
 
     @Test
@@ -39,6 +39,6 @@ final class GrpcTransportsTest {
                         .start()
                         .close())
                 .isInstanceOf(ComponentException.class)
-                .hasMessageContaining("grpc-direct does not support --grpc-reflection");
+                .hasMessageContaining("grpc-direct does not support setting(\"grpc-reflection\", ...)");
     }
 }

@@ -19,6 +19,6 @@ final class HttpAddressesTest {
 
         assertThatThrownBy(() -> server.start().close())
                 .isInstanceOf(ComponentException.class)
-                .hasMessageContainingAll("--" + setting, "--client-transports");
+                .hasMessageContainingAll("setting(\"" + setting, "setting(\"client-transports\"");
     }
 }

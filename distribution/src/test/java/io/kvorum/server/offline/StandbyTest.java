@@ -397,7 +397,7 @@ final class StandbyTest {
         start(archiving().setting("archive-key-file", key.toString()));
 
         assertThatThrownBy(() -> following().setting("consensus", "raft").start())
-                .hasMessageContaining("--consensus=raft");
+                .hasMessageContaining("setting(\"consensus\", \"raft\") conflicts");
         assertThatThrownBy(() -> following().start()).hasMessageContainingAll("cannot follow the archive", "encrypted");
         assertThat(start(following().setting("standby-key-file", key.toString()))
                         .client()

@@ -199,14 +199,15 @@ final class AutomaticMembershipTest {
         ChosenParts.pluginFolder("consensus", "ratis")
                 .ifPresent(folder -> ratis.setting("plugin-dir", folder.toString()));
         assertThatThrownBy(ratis.setting("auto-rejoin", "true")::start)
-                .hasMessageContaining("--consensus=ratis does not support --auto-rejoin");
+                .hasMessageContaining(
+                        "setting(\"consensus\", \"ratis\") does not support setting(\"auto-rejoin\", ...)");
         assertThatThrownBy(Kvorum.embedded().inMemory().setting("join-secret", "hunter2")::start)
                 .hasMessageContaining("shorter than 16")
                 .hasMessageNotContaining("hunter2");
         assertThatThrownBy(Kvorum.embedded()
                         .inMemory()
                         .setting("join-secret-file", directory.resolve("none").toString())::start)
-                .hasMessageContaining("cannot read --join-secret-file");
+                .hasMessageContaining("cannot read setting(\"join-secret-file\"");
     }
 
     /** Overwrites the start of each file, except in data that was moved aside. */

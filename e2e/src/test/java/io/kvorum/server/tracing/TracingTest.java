@@ -187,7 +187,7 @@ final class TracingTest {
             assertThatThrownBy(() -> servers.inMemory(
                             "enable-distributed-tracing", "true", "distributed-tracing-address", "no host"))
                     .isInstanceOf(ComponentException.class)
-                    .hasMessageContaining("--distributed-tracing-address");
+                    .hasMessageContaining("setting(\"distributed-tracing-address\"");
         }
     }
 }

@@ -42,8 +42,8 @@ final class FoundLogTest {
         assertThat(put("first", "one")).isEqualTo(2);
         assertThatThrownBy(() -> put("second", "other"))
                 .isInstanceOf(ComponentException.class)
-                .hasMessageContaining("the write-ahead log (--wal-dir) belongs to another cluster")
-                .hasMessageContaining("Choose an empty directory with --wal-dir");
+                .hasMessageContaining("the write-ahead log (setting(\"wal-dir\", ...)) belongs to another cluster")
+                .hasMessageContaining("Choose an empty directory with setting(\"wal-dir\", ...)");
         assertThat(put("third", "one")).isEqualTo(3);
     }
 }

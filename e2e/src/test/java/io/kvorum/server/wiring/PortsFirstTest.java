@@ -66,8 +66,9 @@ final class PortsFirstTest {
         try (ServerSocket taken = new ServerSocket(0, 1, LOOPBACK)) {
             assertThatThrownBy(() -> joining(0, taken.getLocalPort()).start())
                     .isInstanceOf(ComponentException.class)
-                    .hasMessageStartingWith("cannot listen for peers on --listen-peer-urls=http://127.0.0.1:"
-                            + taken.getLocalPort() + ": ")
+                    .hasMessageStartingWith(
+                            "cannot listen for peers on setting(\"listen-peer-urls\", \"http://127.0.0.1:"
+                                    + taken.getLocalPort() + "\"): ")
                     .hasMessageContaining("in use");
         }
         assertNothingWasWrittenOrAsked();

@@ -79,7 +79,7 @@ final class HttpsProxyIT {
         var unused = threads.submit(() -> {
             while (true) {
                 Socket client = proxy.accept();
-                var serving = threads.submit(() -> serve(client));
+                var unusedServing = threads.submit(() -> serve(client));
             }
         });
     }

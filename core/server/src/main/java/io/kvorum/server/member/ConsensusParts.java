@@ -84,8 +84,9 @@ public record ConsensusParts(Configuration configuration, DataDirectory director
             onOpened.accept(log);
             return log;
         };
+        WalOpener timed = new TimedWalOpener(observed, runtime);
         return new DurabilityCheck(
-                new TimedWalOpener(observed, runtime),
+                replay -> new FencedLog(timed.open(replay), directory),
                 part.name(),
                 storage,
                 configuration.parts().storage().name());

@@ -146,7 +146,7 @@ final class RateLimitTest {
     void aListedInterceptorWithoutItsSettingStopsTheStart(String name) {
         assertThatThrownBy(() -> servers.inMemory("interceptors", name))
                 .isInstanceOf(ComponentException.class)
-                .hasMessageContainingAll("the interceptor \"" + name + "\" has no ", ": set --");
+                .hasMessageContainingAll("the interceptor \"" + name + "\" has no ", ": set setting(\"");
     }
 
     private static HttpResponse<String> putJson(String endpoint, String token) {

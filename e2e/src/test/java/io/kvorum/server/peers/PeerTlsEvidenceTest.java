@@ -77,7 +77,7 @@ final class PeerTlsEvidenceTest {
 
         assertThatThrownBy(() -> member.start().close())
                 .isInstanceOf(ComponentException.class)
-                .hasMessageContainingAll("\"test\"", "--peer-trusted-ca-file");
+                .hasMessageContainingAll("\"test\"", "setting(\"peer-trusted-ca-file\"");
     }
 
     @ParameterizedTest

@@ -65,7 +65,10 @@ final class PagesTest {
             Matcher region = Pattern.compile("// region " + name + "\n(.*?)// endregion\n", Pattern.DOTALL)
                     .matcher(Files.readString(file));
             assertThat(region.find()).as("region %s in %s", name, file).isTrue();
-            return region.group(1).stripIndent();
+            // The tiers of this project's tests mean nothing to a reader.
+            return region.group(1)
+                    .replaceAll("(?m)^(@Tag\\(\"slow\"\\)|import org\\.junit\\.jupiter\\.api\\.Tag;)\n", "")
+                    .stripIndent();
         } catch (IOException failure) {
             throw new AssertionError("no example " + file, failure);
         }

@@ -106,11 +106,15 @@ final class HttpsProxyIT {
     }
 
     private String put(String host, String credentials, String exempt) {
+        return put(host, credentials, exempt, "--command-timeout=1m");
+    }
+
+    private String put(String host, String credentials, String exempt, String timeout) {
         List<String> command = new ArrayList<>(ChildProcess.server());
         command.set(command.size() - 1, "-Djdk.net.hosts.file=hosts");
         command.addAll(List.of(
                 "io.kvorum.ctl.Main", "kvorumctl", "--endpoints=https://" + host + ":" + port, "--cacert=ca.pem"));
-        command.addAll(List.of("--command-timeout=1m", "put", "key", "value"));
+        command.addAll(List.of(timeout, "put", "key", "value"));
         Map<String, String> variables = Map.of(
                 "HTTPS_PROXY", "http://" + credentials + "127.0.0.1:" + proxy.getLocalPort(), "NO_PROXY", exempt);
         try (ChildProcess ctl = ChildProcess.start(command, directory, directory.resolve("log"), variables)) {
@@ -136,6 +140,15 @@ final class HttpsProxyIT {
             proxy.close();
         }
         assertThat(put(DIRECT, "", "none")).isEqualTo("OK");
+    }
+
+    @Test
+    void anUnusableValueIsNamedOnlyIfTheDirectConnectionFails() {
+        assertThat(put(DIRECT, "me:sec%ret@", "none")).isEqualTo("OK");
+        assertThat(put(HIDDEN, "me:sec%ret@", "none", "--command-timeout=5s"))
+                .contains("HTTPS_PROXY was ignored")
+                .doesNotContain("sec%ret");
+        assertThat(requests).isEmpty();
     }
 
     @Test

@@ -145,7 +145,7 @@ final class LocalLock implements VolumeLock {
             lost = true;
         }
         if (lost && !released) {
-            throw new IOException("another process has locked " + file);
+            throw new IOException("another process has locked " + file + ", or has replaced or edited it,");
         }
     }
 

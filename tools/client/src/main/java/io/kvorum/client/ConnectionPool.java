@@ -179,7 +179,7 @@ final class ConnectionPool {
                                 : dial.connect(endpoint.addresses(), Deadline.in(settings.attemptTimeout()));
                     } catch (IOException failure) {
                         if (!endpoint.secure() || !tls.mayRepeatHandshake(failure, repeats)) {
-                            throw failure;
+                            throw HttpProxy.explain(failure, endpoint, settings.proxyVariables());
                         }
                         dial.join();
                         dial = new Dial(endpoint, tls);

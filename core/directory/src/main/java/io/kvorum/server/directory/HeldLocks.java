@@ -27,7 +27,7 @@ final class HeldLocks {
         } catch (IOException lost) {
             loss = Optional.of(
                     lost.getMessage() + " while this member was running. A process loses its lock when it reads"
-                            + " the lock file, as in a backup. Stop the other process, then restart the member");
+                            + " the lock file, as in a backup. Stop any other process that uses the directory, then restart the member");
         }
         return loss;
     }

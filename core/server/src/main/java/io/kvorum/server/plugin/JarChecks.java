@@ -54,7 +54,7 @@ final class JarChecks {
                         .findFirst()
                         .ifPresent(used -> LoggerFactory.getLogger(JarChecks.class)
                                 .warn(
-                                        "ignoring {}, because {} is another version of it; delete the one that is left over",
+                                        "ignoring {}, because {} is another version of it and comes first on the class path; delete the one that should not run",
                                         jar,
                                         used.getFileName()));
             }

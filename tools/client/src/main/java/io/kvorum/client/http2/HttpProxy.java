@@ -6,9 +6,12 @@ import io.kvorum.formats.ServerUrl;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.ConnectException;
+import java.net.NoRouteToHostException;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.net.URLDecoder;
+import java.net.UnknownHostException;
 import java.util.Base64;
 import java.util.Locale;
 import java.util.Map;
@@ -32,7 +35,7 @@ public final class HttpProxy {
      */
     public static Optional<HttpProxy> select(Endpoint target, Map<String, String> environment) {
         String value = variable(environment, "HTTPS_PROXY");
-        if (value.isEmpty() || ProxyExemptions.covers(variable(environment, "NO_PROXY"), target)) {
+        if (!applies(target, environment)) {
             return Optional.empty();
         }
         String text = value.contains("://") ? value : "http://" + value;
@@ -50,6 +53,26 @@ public final class HttpProxy {
         } catch (IllegalArgumentException malformed) {
             return Optional.empty();
         }
+    }
+
+    /** Adds to the failure of a direct connection that {@code HTTPS_PROXY} was ignored, if so. The value may hold a password. */
+    public static IOException explain(IOException failure, Endpoint target, Map<String, String> environment) {
+        boolean unreachable = failure instanceof ConnectException
+                || failure instanceof UnknownHostException
+                || failure instanceof NoRouteToHostException
+                || failure instanceof SocketTimeoutException;
+        return unreachable
+                        && applies(target, environment)
+                        && select(target, environment).isEmpty()
+                ? new ConnectException(
+                        Failures.reason(failure)
+                                + "; HTTPS_PROXY was ignored, because it is not an HTTP URL with its special characters percent-encoded")
+                : failure;
+    }
+
+    private static boolean applies(Endpoint target, Map<String, String> environment) {
+        return !variable(environment, "HTTPS_PROXY").isEmpty()
+                && !ProxyExemptions.covers(variable(environment, "NO_PROXY"), target);
     }
 
     private static String variable(Map<String, String> environment, String name) {

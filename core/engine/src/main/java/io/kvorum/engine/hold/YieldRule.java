@@ -59,9 +59,9 @@ final class YieldRule {
         if (used >= (wasWritable ? writable : room.negligible())) {
             return true;
         }
-        // This close to rejected writes, the compaction or deletion that left the client holding space was meant to
-        // free it.
-        boolean wanted = used > 0 || awaited || writable <= room.margin();
+        boolean reachesLimit = used > 0 && used >= room.free();
+        // Close to rejected writes, the compaction that left the client holding space was meant to free it.
+        boolean wanted = reachesLimit || awaited || writable <= room.margin();
         if (wanted && !demanded) {
             demanded = true;
             demandedSince = nanos;

@@ -86,6 +86,13 @@ final class YieldRuleTest {
         assertThat(secondOfYield(second -> MARGIN + 1, second -> UNKNOWN)).isEmpty();
     }
 
+    @Test
+    void anAllowanceKeepsTheClientWhileSmallWritesFitBelowTheLimit() {
+        allowance = 1_000;
+        assertThat(secondOfYield(second -> MARGIN - second / 4, second -> UNKNOWN))
+                .isEmpty();
+    }
+
     private OptionalInt secondOfYield(IntToLongFunction free, IntToLongFunction held) {
         YieldRule rule = new YieldRule();
         return IntStream.range(0, 60)

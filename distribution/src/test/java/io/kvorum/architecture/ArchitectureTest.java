@@ -53,12 +53,12 @@ final class ArchitectureTest {
         "io.kvorum.server", "io.kvorum.server.wiring..", "io.kvorum.server.preparation.."
     };
 
-    /** An embedded member has a memory budget instead. The exceptions derive it, or run only in a process of their own. */
+    /** An embedded member has a memory budget instead. The exceptions derive it, run only in a process of their own, or set no limit. */
     @ArchTest
     static final ArchRule limitsDoNotFollowTheHeapOfTheJvm = noClasses()
             .that()
             .haveNameNotMatching(
-                    ".*\\.(ConfigKey|PartSettings|HeapShare|BackgroundPreparation|WarmUp|MvccStore|RangeBuffer)")
+                    ".*\\.(ConfigKey|PartSettings|HeapShare|BackgroundPreparation|WarmUp|MvccStore|RangeBuffer|HeapBuffers)")
             .should()
             .callMethod(Runtime.class, "maxMemory");
 

@@ -111,6 +111,17 @@ final class EmbeddedLockIT {
         Volume.local().lock(file, false).close();
     }
 
+    /** Processes and threads draw their IDs from one sequence, which starts again in each container. */
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void aProcessIdThatIsNowAThreadOfThisProcessIsNoObstacle() throws IOException {
+        Path thread = Path.of("/proc/thread-self").toRealPath().getFileName();
+        Path file = Files.writeString(root.resolve("lock"), thread + "\n");
+
+        Volume.local().lock(file, true).close();
+        Volume.local().lock(file, false).close();
+    }
+
     @Test
     void theLastReleaseAndThisOneExcludeEachOther() throws IOException {
         Path file = root.resolve("lock");

@@ -74,13 +74,18 @@ final class LocalLock implements VolumeLock {
     }
 
     private synchronized void take(long process, boolean shared) throws IOException {
-        FileChannel opened = LocalVolume.channel(file, shared ? Volume.Mode.READ : Volume.Mode.CREATE);
-        channel = opened;
-        long holder = otherProcessId(opened, process);
+        Volume.Mode mode = shared ? Volume.Mode.READ : Volume.Mode.CREATE;
+        long holder;
+        // The file must be closed for the lookup, because the ID may now be that of a thread of this process.
+        try (FileChannel reader = LocalVolume.channel(file, mode)) {
+            holder = otherProcessId(reader, process);
+        }
         if (holder != 0
                 && !ProcessFiles.descriptors(Long.toString(holder), file).isEmpty()) {
             throw new VolumeLockedException(file, holder);
         }
+        FileChannel opened = LocalVolume.channel(file, mode);
+        channel = opened;
         try {
             FileLock range = opened.tryLock(LOCKED_BYTE, LOCKED_BYTES, shared);
             if (range != null && shared) {

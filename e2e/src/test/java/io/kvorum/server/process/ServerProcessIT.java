@@ -127,7 +127,8 @@ final class ServerProcessIT {
 
     @Test
     void theVersionNamesTheCommitIfTheBuildKnewOne() throws IOException {
-        String commit = Files.readString(Path.of("../distribution/target/classes/META-INF/kvorum/commit.txt"));
+        String commit = Files.readString(Path.of("../distribution/target/classes/META-INF/kvorum/commit.txt"))
+                .strip();
         assertThat(commit).matches("([0-9a-f]{12,}(-dirty)?)?");
         try (ServerProcess server = ServerProcess.in(directory)) {
             assertThat(server.run(List.of("--version")).exitStatus()).isZero();

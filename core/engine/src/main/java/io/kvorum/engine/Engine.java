@@ -391,7 +391,7 @@ public final class Engine {
                 .orElseGet(() -> core.callers.nameOf(context));
     }
 
-    /** What this member has at a path of the v2 API. Any thread. */
+    /** The kind of the v2 node at a path, on this member. Any thread. */
     public NodeKind kindOfV2(String path) {
         return core.state.keysV2().kindAt(path);
     }

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What an application's developer reads after a mistake. */
+/** The error messages of an embedded member. */
 @Tag("slow")
 final class EmbedderMessagesTest {
     @TempDir

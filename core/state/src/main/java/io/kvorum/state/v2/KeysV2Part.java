@@ -197,7 +197,7 @@ public final class KeysV2Part implements ReplicatedPart {
         return answer;
     }
 
-    /** What is at a path now. Any thread. */
+    /** The current kind of the node at a path. Any thread. */
     public NodeKind kindAt(String path) {
         TreeNode node = Trail.from(published.root(), KeyPath.of(path)).end();
         return node == null ? NodeKind.MISSING : node.isDirectory() ? NodeKind.DIRECTORY : NodeKind.FILE;

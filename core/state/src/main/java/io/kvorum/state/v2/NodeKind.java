@@ -1,6 +1,6 @@
 package io.kvorum.state.v2;
 
-/** What the tree has at a path. */
+/** The kind of the node at a path of the v2 API. */
 public enum NodeKind {
     FILE,
     DIRECTORY,

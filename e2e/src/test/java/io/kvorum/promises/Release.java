@@ -21,8 +21,8 @@ import javassist.NotFoundException;
 record Release(Path folder) {
     private static final Path ALL = Path.of("src/test/resources/promises");
 
-    private static final List<String> OLDEST_FIRST =
-            List.of("03758f01", "95869e94", "4744102f", "acb1cefb", "f8c6e45b", "4a5727c9", "8c42c893", "3f42e434");
+    private static final List<String> OLDEST_FIRST = List.of(
+            "03758f01", "95869e94", "4744102f", "acb1cefb", "f8c6e45b", "4a5727c9", "8c42c893", "3f42e434", "287c41d5");
 
     /** All that are kept, oldest first. */
     static List<Release> all() {

@@ -74,6 +74,7 @@
 
     <module>simulation</module>
     <module>races</module>
+    <module>examples</module>
     <module>e2e</module>
 
     <module>benchmarks/harness</module>
@@ -182,7 +183,7 @@
     <!-- storage-rocksdb, which is not in the archive -->
     <rocksdb.version>11.8.1</rocksdb.version>
 
-    <!-- The example storage in e2e, which is not shipped -->
+    <!-- The example storage on SQLite, which is not shipped -->
     <sqlite-jdbc.version>3.54.1.0</sqlite-jdbc.version>
 
     <!-- archive-s3, an optional plug-in -->

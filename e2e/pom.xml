@@ -99,7 +99,20 @@
       <artifactId>assertj-core</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- The examples of the documents are compiled and run -->
+    <!-- The examples run in servers here, and their contract tests must find planted bugs -->
+    <dependency>
+      <groupId>io.kvorum</groupId>
+      <artifactId>kvorum-examples</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.kvorum</groupId>
+      <artifactId>kvorum-examples</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
     <dependency>
       <groupId>io.kvorum</groupId>
       <artifactId>kvorum-tck</artifactId>
@@ -247,18 +260,6 @@
       <artifactId>jedis</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- For the example transport for DNS -->
-    <dependency>
-      <groupId>dnsjava</groupId>
-      <artifactId>dnsjava</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <!-- For the example storage on SQLite -->
-    <dependency>
-      <groupId>org.xerial</groupId>
-      <artifactId>sqlite-jdbc</artifactId>
-      <scope>test</scope>
-    </dependency>
     <!-- A client program as users write it. It runs on the same Netty and gRPC as the server -->
     <dependency>
       <groupId>io.etcd</groupId>
@@ -269,7 +270,7 @@
 
   <build>
     <plugins>
-      <!-- The services of the tests and examples, whose .proto files are beside their classes -->
+      <!-- The service of the tests, whose .proto file is beside its classes -->
       <plugin>
         <groupId>io.github.ascopes</groupId>
         <artifactId>protobuf-maven-plugin</artifactId>

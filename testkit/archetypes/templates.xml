@@ -1,17 +1,16 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <!--
-  Turns an example of the pages into the templates of an archetype, so that there is one copy of it, which is compiled and tested.
+  Turns an example in examples/ into the templates of an archetype, so that there is one copy of it, which is compiled and tested.
   The POM of each archetype sets:
     example.sources, example.tests   its files
     example.protos                   optional: its .proto files
-    example.package                  optional: their package below io.kvorum.docs
+    example.package                  their package below io.kvorum.examples
     example.prefix                   of its classes; becomes the archetype's property classPrefix, or "My" in the names of tests,
                                      which are not packaged, so that one documented command runs them in every project
     example.name                     of its part; becomes the artifact's id
     gap.code, gap.replacement        optional: a decision that is left to the author, and what stands in its place
 -->
 <project default="templates" xmlns:if="ant:if">
-  <property name="example.package" value="examples"/>
   <property name="templates" location="${project.build.outputDirectory}/archetype-resources"/>
 
   <!-- The module's folder is named after the extension point. The flag of one that takes a list is the plural -->
@@ -24,11 +23,12 @@
   </condition>
 
   <macrodef name="adopt">
+    <attribute name="from"/>
     <attribute name="files"/>
     <attribute name="folder"/>
     <sequential>
       <copy todir="${templates}/@{folder}" encoding="UTF-8" overwrite="true">
-        <filelist dir="../../../e2e/src/test/java/io/kvorum/docs/${example.package}" files="@{files}"/>
+        <filelist dir="../../../examples/src/@{from}" files="@{files}"/>
         <filtermapper>
           <replaceregex pattern="^${example.prefix}(?=\w*Test\.java)" replace="My"/>
           <replacestring from="${example.prefix}" to="__classPrefix__"/>
@@ -38,7 +38,7 @@
           <linecontainsregexp negate="true">
             <regexp pattern='^( *// (end)?region|@Tag\("slow"\)|import org\.junit\.jupiter\.api\.Tag;)'/>
           </linecontainsregexp>
-          <replacestring from="io.kvorum.docs.${example.package}" to="$${package}"/>
+          <replacestring from="io.kvorum.examples.${example.package}" to="$${package}"/>
           <replacestring from=" of the page" to=""/>
           <replaceregex pattern="\b${example.prefix}(?=\w*Test\b)" replace="My" flags="g"/>
           <replaceregex pattern="\b${example.prefix}(?=[A-Z])" replace="%PREFIX%" flags="g"/>
@@ -75,9 +75,9 @@
         <filter token="flag" value="${flag}"/>
       </filterset>
     </copy>
-    <adopt files="${example.sources}" folder="src/main/java"/>
-    <adopt files="${example.tests}" folder="src/test/java"/>
-    <adopt if:set="example.protos" files="${example.protos}" folder="src/main/proto"/>
+    <adopt from="main/java/io/kvorum/examples/${example.package}" files="${example.sources}" folder="src/main/java"/>
+    <adopt from="test/java/io/kvorum/examples/${example.package}" files="${example.tests}" folder="src/test/java"/>
+    <adopt if:set="example.protos" from="main/proto" files="${example.protos}" folder="src/main/proto"/>
     <replace if:set="gap.code" dir="${templates}/src/main/java" token="${gap.code}" value="${gap.replacement}" encoding="UTF-8" failOnNoReplacements="true"/>
   </target>
 </project>

@@ -15,6 +15,7 @@
   <description>Generates a project for an authenticator, with its contract tests.</description>
 
   <properties>
+    <example.package>units</example.package>
     <example.name>units</example.name>
     <example.prefix>Units</example.prefix>
     <example.sources>UnitsPlugin.java UnitsAuthenticator.java</example.sources>

@@ -15,6 +15,7 @@
   <description>Makes a project for a transport for clients, with its contract tests.</description>
 
   <properties>
+    <example.package>redis</example.package>
     <example.name>redis</example.name>
     <example.prefix>Redis</example.prefix>
     <example.sources>RedisPlugin.java RedisHandler.java Resp.java</example.sources>

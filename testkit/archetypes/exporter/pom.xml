@@ -15,6 +15,7 @@
   <description>Creates a project for an exporter, with its contract tests.</description>
 
   <properties>
+    <example.package>jsonlines</example.package>
     <example.name>json-lines</example.name>
     <example.prefix>JsonLines</example.prefix>
     <example.sources>JsonLinesPlugin.java JsonLinesExporter.java</example.sources>

@@ -15,6 +15,7 @@
   <description>Generates a project for an interceptor, with its contract tests.</description>
 
   <properties>
+    <example.package>guard</example.package>
     <example.name>guard</example.name>
     <example.prefix>Guard</example.prefix>
     <example.sources>GuardPlugin.java GuardInterceptor.java</example.sources>

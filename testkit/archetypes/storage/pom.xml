@@ -15,6 +15,7 @@
   <description>Makes a project for a storage, with its contract tests.</description>
 
   <properties>
+    <example.package>wholefile</example.package>
     <example.name>whole-file</example.name>
     <example.prefix>WholeFile</example.prefix>
     <example.sources>WholeFilePlugin.java WholeFileStorage.java RowMaps.java RowFile.java</example.sources>

@@ -15,6 +15,7 @@
   <description>Makes a project for a write-ahead log, with its contract tests.</description>
 
   <properties>
+    <example.package>singlefile</example.package>
     <example.name>single-file</example.name>
     <example.prefix>SingleFile</example.prefix>
     <example.sources>SingleFilePlugin.java SingleFileLog.java RecordFile.java</example.sources>

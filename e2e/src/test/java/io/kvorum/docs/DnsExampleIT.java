@@ -3,10 +3,10 @@ package io.kvorum.docs;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kvorum.docs.examples.DnsPlugin;
 import io.kvorum.e2e.Http;
 import io.kvorum.e2e.PluginJar;
 import io.kvorum.e2e.Programs;
+import io.kvorum.examples.dns.DnsPlugin;
 import io.kvorum.server.process.ServerProcess;
 import io.kvorum.tck.Await;
 import io.kvorum.testing.ChildProcess;

@@ -2,8 +2,8 @@ package io.kvorum.docs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kvorum.docs.examples.WholeFilePlugin;
 import io.kvorum.e2e.PluginJar;
+import io.kvorum.examples.wholefile.WholeFilePlugin;
 import io.kvorum.server.process.PackagedServer;
 import io.kvorum.server.process.ServerProcess;
 import java.io.IOException;

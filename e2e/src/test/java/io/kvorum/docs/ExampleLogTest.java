@@ -2,7 +2,7 @@ package io.kvorum.docs;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.kvorum.docs.examples.SingleFilePlugin;
+import io.kvorum.examples.singlefile.SingleFilePlugin;
 import io.kvorum.spi.Bytes;
 import io.kvorum.spi.config.Config;
 import io.kvorum.spi.wal.WalFactory;

@@ -2,8 +2,8 @@ package io.kvorum.docs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kvorum.docs.examples.JsonLinesPlugin;
 import io.kvorum.e2e.TestClients;
+import io.kvorum.examples.jsonlines.JsonLinesPlugin;
 import io.kvorum.server.Kvorum;
 import io.kvorum.spi.KvorumPlugin;
 import io.kvorum.spi.SpiVersion;

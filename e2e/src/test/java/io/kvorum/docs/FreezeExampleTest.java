@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kvorum.client.keys.Keys;
-import io.kvorum.docs.examples.FreezePlugin;
+import io.kvorum.examples.freeze.FreezePlugin;
 import io.kvorum.server.Kvorum;
 import org.junit.jupiter.api.Test;
 

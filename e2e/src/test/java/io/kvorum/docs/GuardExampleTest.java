@@ -2,8 +2,8 @@ package io.kvorum.docs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kvorum.docs.examples.GuardPlugin;
 import io.kvorum.e2e.Http;
+import io.kvorum.examples.guard.GuardPlugin;
 import io.kvorum.server.Kvorum;
 import org.junit.jupiter.api.Test;
 

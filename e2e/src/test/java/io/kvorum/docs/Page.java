@@ -37,8 +37,12 @@ record Page(Path file, String text) {
     /** Every page of the project's own documents. */
     static List<Page> all() {
         try (Stream<Path> files = Files.walk(ROOT.resolve("docs"))) {
-            List<Page> pages = new ArrayList<>(
-                    List.of(of("README.md"), of("CONTRIBUTING.md"), of("SECURITY.md"), of("benchmarks/README.md")));
+            List<Page> pages = new ArrayList<>(List.of(
+                    of("README.md"),
+                    of("CONTRIBUTING.md"),
+                    of("SECURITY.md"),
+                    of("benchmarks/README.md"),
+                    of("examples/README.md")));
             files.filter(file -> file.toString().endsWith(".md"))
                     .sorted()
                     .forEach(file -> pages.add(of(ROOT.relativize(file).toString())));

@@ -27,11 +27,11 @@ import org.junit.platform.testkit.engine.EngineTestKit;
  */
 @Tag("deep")
 final class PlantedTransportBugsTest {
-    private static final Path DOCS = Path.of("src/test/java/io/kvorum/docs");
+    private static final Path EXAMPLES = Path.of("../examples/src");
     private static final Pattern BLAME = Pattern.compile("([A-Z]+-\\d+) does not hold");
     private static final Example TCP = new Example("tcp", "(?!package-info).*", "TcpContractTest");
     private static final Example REDIS =
-            new Example("examples", "(Redis(Plugin|Handler|Client|ContractTest)|Resp).java", "RedisContractTest");
+            new Example("redis", "(Redis(Plugin|Handler|Client|ContractTest)|Resp).java", "RedisContractTest");
 
     @TempDir
     Path directory;
@@ -384,11 +384,14 @@ final class PlantedTransportBugsTest {
         List<String> arguments = new ArrayList<>(List.of(
                 "-proc:none", "-nowarn", "-cp", System.getProperty("java.class.path"), "-d", target.toString()));
         List<String> unused = new ArrayList<>(List.of(edits));
-        try (Stream<Path> files = Files.list(DOCS.resolve(example.folder))) {
+        try (Stream<Path> files = Files.find(
+                EXAMPLES,
+                Integer.MAX_VALUE,
+                (file, attributes) -> file.getParent().endsWith(example.folder))) {
             for (Path file : files.filter(each -> each.getFileName().toString().matches(example.files))
                     .toList()) {
                 String source = Files.readString(file)
-                        .replace("io.kvorum.docs." + example.folder, "planted")
+                        .replace("io.kvorum.examples." + example.folder, "planted")
                         .replaceAll("(?m)// .*$", "")
                         .replaceAll("\\s+", " ")
                         .replace("( ", "(")

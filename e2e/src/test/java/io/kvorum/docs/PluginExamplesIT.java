@@ -2,11 +2,11 @@ package io.kvorum.docs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kvorum.docs.examples.AtOncePlugin;
-import io.kvorum.docs.examples.SameProcessPlugin;
-import io.kvorum.docs.examples.SingleFilePlugin;
-import io.kvorum.docs.examples.WholeFilePlugin;
-import io.kvorum.docs.tcp.TcpPlugin;
+import io.kvorum.examples.atonce.AtOncePlugin;
+import io.kvorum.examples.sameprocess.SameProcessPlugin;
+import io.kvorum.examples.singlefile.SingleFilePlugin;
+import io.kvorum.examples.tcp.TcpPlugin;
+import io.kvorum.examples.wholefile.WholeFilePlugin;
 import io.kvorum.server.Kvorum;
 import io.kvorum.testing.FreePorts;
 import java.net.URI;

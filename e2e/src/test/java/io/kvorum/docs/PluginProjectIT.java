@@ -108,7 +108,7 @@ final class PluginProjectIT {
                 + "<scope>import</scope></dependency></dependencies></dependencyManagement>";
         Path sources = Files.createDirectories(project("readme").resolve("src/main/java"));
         Files.copy(
-                Path.of("src/test/java/io/kvorum/docs/examples/FreezePlugin.java"),
+                Path.of("../examples/src/main/java/io/kvorum/examples/freeze/FreezePlugin.java"),
                 sources.resolve("FreezePlugin.java"));
         Files.writeString(
                 project("readme").resolve("pom.xml"),
@@ -122,7 +122,7 @@ final class PluginProjectIT {
 
     @Test
     void theReadmesPluginCompilesAgainstTheArtifactsThatTheReadmeNames() {
-        assertThat(project("readme").resolve("target/classes/io/kvorum/docs/examples/FreezePlugin.class"))
+        assertThat(project("readme").resolve("target/classes/io/kvorum/examples/freeze/FreezePlugin.class"))
                 .exists();
     }
 

@@ -2,7 +2,7 @@ package io.kvorum.docs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kvorum.docs.paxos.PaxosPlugin;
+import io.kvorum.examples.paxos.PaxosPlugin;
 import io.kvorum.simulation.ClusterRun;
 import io.kvorum.simulation.SimulationSettings;
 import io.kvorum.simulation.node.Parts;

@@ -4,10 +4,10 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.kvorum.docs.examples.RedisPlugin;
 import io.kvorum.e2e.Http;
 import io.kvorum.e2e.PluginJar;
 import io.kvorum.e2e.Programs;
+import io.kvorum.examples.redis.RedisPlugin;
 import io.kvorum.promises.program.EmbeddedProgram;
 import io.kvorum.server.process.ServerProcess;
 import io.kvorum.spi.tls.TlsCredentials;

@@ -72,13 +72,13 @@ final class ServerProjectIT {
     }
 
     private static void addOwnPlugin() throws IOException {
-        Path sources = Files.createDirectories(project.resolve("src/main/java/io/kvorum/docs/examples"));
+        Path sources = Files.createDirectories(project.resolve("src/main/java/io/kvorum/examples/jsonlines"));
         for (String file : List.of("JsonLinesPlugin.java", "JsonLinesExporter.java")) {
-            Files.copy(Path.of("src/test/java/io/kvorum/docs/examples", file), sources.resolve(file));
+            Files.copy(Path.of("../examples/src/main/java/io/kvorum/examples/jsonlines", file), sources.resolve(file));
         }
         Files.writeString(
                 project.resolve("src/main/resources/META-INF/services/io.kvorum.spi.KvorumPlugin"),
-                "io.kvorum.docs.examples.JsonLinesPlugin",
+                "io.kvorum.examples.jsonlines.JsonLinesPlugin",
                 StandardOpenOption.APPEND);
     }
 

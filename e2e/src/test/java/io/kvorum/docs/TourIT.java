@@ -3,7 +3,7 @@ package io.kvorum.docs;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
-import io.kvorum.docs.examples.Embedding;
+import io.kvorum.examples.embedding.Embedding;
 import io.kvorum.server.process.PackagedServer;
 import io.kvorum.server.process.ServerProcess;
 import java.io.ByteArrayOutputStream;

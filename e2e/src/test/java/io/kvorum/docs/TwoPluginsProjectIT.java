@@ -97,7 +97,9 @@ final class TwoPluginsProjectIT {
                         "package",
                         "-Dtest=*ContractTest#*svc13_every*",
                         "-Dsurefire.failIfNoSpecifiedTests=false"))
-                .contains("in io.kvorum.docs.queue.QueueContractTest", "in io.kvorum.docs.ticker.TickerContractTest");
+                .contains(
+                        "in io.kvorum.examples.queue.QueueContractTest",
+                        "in io.kvorum.examples.ticker.TickerContractTest");
         Path project = directory.resolve("my-server");
         Shell shell = new Shell(project);
         shell.succeed("mkdir both && tar xf target/my-server-1.0-SNAPSHOT.tar.gz -C both");
@@ -134,17 +136,17 @@ final class TwoPluginsProjectIT {
     }
 
     private static void adoptExample(String name, String prefix) throws IOException, InterruptedException {
-        generate("docs/plugins/service.md", name, "-Dpackage=io.kvorum.docs." + name);
-        String folder = "java/io/kvorum/docs/" + name;
-        Path example = Path.of("src/test", folder).toAbsolutePath();
+        generate("docs/plugins/service.md", name, "-Dpackage=io.kvorum.examples." + name);
+        String folder = "java/io/kvorum/examples/" + name;
+        Path examples = Path.of("../examples/src").toAbsolutePath();
         new Shell(directory.resolve(name))
                 .succeed(String.join(
                         " && ",
-                        "cp %1$s/%2$sPlugin.java %1$s/%2$sService.java src/main/%3$s"
-                                .formatted(example, prefix, folder),
-                        "cp %s/%s.proto src/main/proto".formatted(example, name),
+                        "cp %1$s/main/%3$s/%2$sPlugin.java %1$s/main/%3$s/%2$sService.java src/main/%3$s"
+                                .formatted(examples, prefix, folder),
+                        "cp %s/main/proto/%s.proto src/main/proto".formatted(examples, name),
                         "rm src/test/%s/MyContractTest.java".formatted(folder),
-                        "cp %s/%sContractTest.java src/test/%s".formatted(example, prefix, folder)));
+                        "cp %1$s/test/%3$s/%2$sContractTest.java src/test/%3$s".formatted(examples, prefix, folder)));
     }
 
     @Tag("deep")

@@ -11,7 +11,7 @@ import io.kvorum.api.etcdserverpb.AlarmType;
 import io.kvorum.api.etcdserverpb.CompactionRequest;
 import io.kvorum.api.etcdserverpb.DefragmentRequest;
 import io.kvorum.api.etcdserverpb.TxnRequest;
-import io.kvorum.docs.sqlite.SqlitePlugin;
+import io.kvorum.examples.sqlite.SqlitePlugin;
 import io.kvorum.server.process.ChosenParts;
 import io.kvorum.server.process.ServerProcess;
 import io.kvorum.testing.Await;

@@ -8,6 +8,8 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
 import java.util.stream.Stream;
@@ -41,19 +43,31 @@ public final class PluginJar {
      * @param classes a pattern of the names of class files in the plug-in's package
      */
     public static void write(Path jar, Class<? extends KvorumPlugin> plugin, String classes) throws IOException {
-        Path root = Path.of("target/test-classes");
-        Path folder = root.resolve(plugin.getPackageName().replace('.', '/'));
+        String folder = plugin.getPackageName().replace('.', '/');
         try (OutputStream file = Files.newOutputStream(jar);
-                JarOutputStream out = new JarOutputStream(file);
-                Stream<Path> files = Files.list(folder)) {
-            for (Path type : files.sorted().toList()) {
+                JarOutputStream out = new JarOutputStream(file)) {
+            for (Path type : classFiles(folder)) {
                 if (type.getFileName().toString().matches(classes)) {
-                    out.putNextEntry(new JarEntry(root.relativize(type).toString()));
+                    out.putNextEntry(new JarEntry(folder + "/" + type.getFileName()));
                     Files.copy(type, out);
                 }
             }
             addService(out, plugin);
         }
+    }
+
+    /** Lists the compiled files of a package, given as a folder, in these tests and in the examples with their tests. */
+    public static List<Path> classFiles(String folder) throws IOException {
+        List<Path> found = new ArrayList<>();
+        for (String root :
+                List.of("target/test-classes", "../examples/target/classes", "../examples/target/test-classes")) {
+            if (Files.isDirectory(Path.of(root, folder))) {
+                try (Stream<Path> files = Files.list(Path.of(root, folder))) {
+                    files.sorted().forEach(found::add);
+                }
+            }
+        }
+        return found;
     }
 
     private static void addService(JarOutputStream out, Class<?> plugin) throws IOException {

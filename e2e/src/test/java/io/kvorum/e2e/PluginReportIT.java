@@ -2,7 +2,7 @@ package io.kvorum.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kvorum.docs.examples.FaultyStoragePlugin;
+import io.kvorum.examples.wholefile.FaultyStoragePlugin;
 import io.kvorum.server.process.PackagedServer;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

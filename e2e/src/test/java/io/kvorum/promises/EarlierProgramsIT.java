@@ -97,7 +97,7 @@ final class EarlierProgramsIT {
     @MethodSource("oldest")
     void testsThatExtendTheContractKit(Release release) throws IOException {
         List<String> tests = Stream.of("SingleFile", "WholeFile", "AtOnce", "SameProcess")
-                .map(part -> "io.kvorum.docs.examples." + part + "ContractTest")
+                .map(part -> release.program(part + "ContractTest"))
                 .toList();
         assertThat(run(release, ContractProgram.class, "result ", tests.toArray(String[]::new)))
                 .isEqualTo(tests.stream()

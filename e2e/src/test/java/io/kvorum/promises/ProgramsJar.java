@@ -1,10 +1,11 @@
 package io.kvorum.promises;
 
-import io.kvorum.docs.examples.AtOncePlugin;
-import io.kvorum.docs.examples.RedisPlugin;
-import io.kvorum.docs.examples.SameProcessPlugin;
-import io.kvorum.docs.examples.SingleFilePlugin;
-import io.kvorum.docs.examples.WholeFilePlugin;
+import io.kvorum.e2e.PluginJar;
+import io.kvorum.examples.atonce.AtOncePlugin;
+import io.kvorum.examples.redis.RedisPlugin;
+import io.kvorum.examples.sameprocess.SameProcessPlugin;
+import io.kvorum.examples.singlefile.SingleFilePlugin;
+import io.kvorum.examples.wholefile.WholeFilePlugin;
 import io.kvorum.promises.program.EmbeddedProgram;
 import io.kvorum.spi.KvorumPlugin;
 import java.io.IOException;
@@ -15,7 +16,6 @@ import java.util.List;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** The compiled programs of this build: what the pages show, with one plug-in for each port, and {@link EmbeddedProgram}. */
 final class ProgramsJar {
@@ -30,7 +30,9 @@ final class ProgramsJar {
 
     static void write(Path file) throws IOException {
         try (JarOutputStream jar = new JarOutputStream(Files.newOutputStream(file))) {
-            addPackage(jar, WholeFilePlugin.class);
+            for (Class<?> plugin : PLUGINS) {
+                addPackage(jar, plugin);
+            }
             addPackage(jar, EmbeddedProgram.class);
             String plugins = PLUGINS.stream().map(Class::getName).collect(Collectors.joining("\n"));
             add(jar, "META-INF/services/" + KvorumPlugin.class.getName(), plugins.getBytes(StandardCharsets.UTF_8));
@@ -39,10 +41,8 @@ final class ProgramsJar {
 
     private static void addPackage(JarOutputStream jar, Class<?> member) throws IOException {
         String folder = member.getPackageName().replace('.', '/');
-        try (Stream<Path> classes = Files.list(Path.of("target/test-classes").resolve(folder))) {
-            for (Path type : classes.sorted().toList()) {
-                add(jar, folder + "/" + type.getFileName(), Files.readAllBytes(type));
-            }
+        for (Path type : PluginJar.classFiles(folder)) {
+            add(jar, folder + "/" + type.getFileName(), Files.readAllBytes(type));
         }
     }
 

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 import java.util.stream.Stream;
+import java.util.zip.ZipFile;
 import javassist.ClassPool;
 import javassist.NotFoundException;
 
@@ -60,6 +61,19 @@ record Release(Path folder) {
 
     Path programs() {
         return folder.resolve("programs.jar");
+    }
+
+    /** Returns the full name of a class in {@link #programs}. The examples' packages differ between releases. */
+    String program(String simpleName) {
+        try (ZipFile jar = new ZipFile(programs().toFile())) {
+            return jar.stream()
+                    .map(entry -> entry.getName().replace('/', '.').replaceFirst("\\.class$", ""))
+                    .filter(name -> name.endsWith("." + simpleName))
+                    .findFirst()
+                    .orElseThrow();
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
     }
 
     /** The project that the archetype of an extension point generated. Not every release has one. */

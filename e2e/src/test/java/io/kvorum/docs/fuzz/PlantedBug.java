@@ -1,9 +1,9 @@
 package io.kvorum.docs.fuzz;
 
-import io.kvorum.docs.examples.SingleFilePlugin;
-import io.kvorum.docs.examples.WholeFilePlugin;
 import io.kvorum.docs.segments.SegmentsPlugin;
-import io.kvorum.docs.sqlite.SqlitePlugin;
+import io.kvorum.examples.singlefile.SingleFilePlugin;
+import io.kvorum.examples.sqlite.SqlitePlugin;
+import io.kvorum.examples.wholefile.WholeFilePlugin;
 import io.kvorum.spi.KvorumPlugin;
 import java.nio.file.Path;
 import java.util.List;
@@ -140,7 +140,8 @@ record PlantedBug(String rule, int seed, Mutant mutant) {
     }
 
     PlantedBug edit(String className, String... pairs) {
-        Path file = Path.of("src/test/java", mutant.plugin().getPackageName().replace('.', '/'), className + ".java");
+        String sources = mutant.plugin() == SegmentsPlugin.class ? "src/test/java" : "../examples/src/main/java";
+        Path file = Path.of(sources, mutant.plugin().getPackageName().replace('.', '/'), className + ".java");
         return new PlantedBug(
                 rule, seed, mutant.and(new Mutant(mutant.name(), mutant.plugin(), Map.of(file, List.of(pairs)))));
     }

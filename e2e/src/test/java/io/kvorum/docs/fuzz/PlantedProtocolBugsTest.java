@@ -2,7 +2,7 @@ package io.kvorum.docs.fuzz;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kvorum.docs.paxos.PaxosPlugin;
+import io.kvorum.examples.paxos.PaxosPlugin;
 import io.kvorum.raft.RaftPlugin;
 import io.kvorum.simulation.fuzz.ProtocolFuzzer;
 import java.nio.file.Path;
@@ -221,7 +221,9 @@ final class PlantedProtocolBugsTest {
         return new Mutant(
                 name,
                 PaxosPlugin.class,
-                Map.of(Path.of("src/test/java/io/kvorum/docs/paxos", className + ".java"), List.of(edits)));
+                Map.of(
+                        Path.of("../examples/src/main/java/io/kvorum/examples/paxos", className + ".java"),
+                        List.of(edits)));
     }
 
     private static Mutant raft(String name, String className, String... edits) {

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kvorum.api.etcdserverpb.HashKVRequest;
 import io.kvorum.api.etcdserverpb.HashRequest;
-import io.kvorum.docs.examples.WholeFilePlugin;
 import io.kvorum.e2e.PluginJar;
+import io.kvorum.examples.wholefile.WholeFilePlugin;
 import io.kvorum.server.process.ChosenParts;
 import io.kvorum.server.process.ServerProcess;
 import io.kvorum.testing.TestCluster;

@@ -2,10 +2,10 @@ package io.kvorum.e2e.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kvorum.docs.queue.QueuePlugin;
 import io.kvorum.e2e.Http;
 import io.kvorum.e2e.PluginJar;
 import io.kvorum.e2e.cluster.MixedReleaseCluster.Build;
+import io.kvorum.examples.queue.QueuePlugin;
 import io.kvorum.tck.Await;
 import io.kvorum.testing.TestCluster;
 import io.kvorum.testing.TestMember;

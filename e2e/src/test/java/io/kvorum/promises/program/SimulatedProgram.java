@@ -1,6 +1,6 @@
 package io.kvorum.promises.program;
 
-import io.kvorum.docs.examples.WholeFileInSimulation;
+import io.kvorum.examples.wholefile.WholeFileInSimulation;
 import io.kvorum.simulation.SingleMemberRun;
 
 /** Runs the storage of the page in the simulation, as its author would. */

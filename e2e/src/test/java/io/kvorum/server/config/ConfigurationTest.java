@@ -3,7 +3,7 @@ package io.kvorum.server.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.kvorum.docs.examples.AtOncePlugin;
+import io.kvorum.examples.atonce.AtOncePlugin;
 import io.kvorum.server.config.ConfigurationSources.Request;
 import io.kvorum.server.config.setting.ClusterSettings;
 import io.kvorum.server.config.setting.FeatureGate;

@@ -7,7 +7,7 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
-import io.kvorum.docs.examples.SameProcessPlugin;
+import io.kvorum.examples.sameprocess.SameProcessPlugin;
 import io.kvorum.server.Kvorum;
 import io.kvorum.spi.ComponentException;
 import io.kvorum.spi.KvorumPlugin;

@@ -3,7 +3,7 @@ package io.kvorum.server.plugin;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.kvorum.docs.examples.FreezePlugin;
+import io.kvorum.examples.freeze.FreezePlugin;
 import io.kvorum.server.plugin.library.AbsentLibrary;
 import io.kvorum.server.plugin.library.NeedsItAtOnce;
 import io.kvorum.spi.KvorumPlugin;

@@ -2,9 +2,9 @@ package io.kvorum.server.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kvorum.docs.examples.SingleFilePlugin;
-import io.kvorum.docs.examples.WholeFilePlugin;
 import io.kvorum.e2e.GrpcClient;
+import io.kvorum.examples.singlefile.SingleFilePlugin;
+import io.kvorum.examples.wholefile.WholeFilePlugin;
 import io.kvorum.server.Kvorum;
 import io.kvorum.server.process.HookedLogPlugin.Moment;
 import io.kvorum.spi.KvorumPlugin;

@@ -3,8 +3,8 @@ package io.kvorum.server.process;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kvorum.docs.examples.FreezePlugin;
 import io.kvorum.e2e.PluginJar;
+import io.kvorum.examples.freeze.FreezePlugin;
 import io.kvorum.spi.KvorumPlugin;
 import io.kvorum.testing.ChildProcess;
 import java.io.IOException;

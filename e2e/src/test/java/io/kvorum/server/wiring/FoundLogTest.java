@@ -3,9 +3,9 @@ package io.kvorum.server.wiring;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.kvorum.docs.examples.SingleFilePlugin;
-import io.kvorum.docs.examples.WholeFilePlugin;
 import io.kvorum.e2e.GrpcClient;
+import io.kvorum.examples.singlefile.SingleFilePlugin;
+import io.kvorum.examples.wholefile.WholeFilePlugin;
 import io.kvorum.server.Kvorum;
 import io.kvorum.spi.ComponentException;
 import java.nio.file.Path;

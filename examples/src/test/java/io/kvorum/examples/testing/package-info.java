@@ -1,0 +1,5 @@
+/** Examples of tests with a server; see {@code docs/testing.md}. */
+@NullMarked
+package io.kvorum.examples.testing;
+
+import org.jspecify.annotations.NullMarked;

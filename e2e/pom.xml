@@ -385,7 +385,7 @@
         <configuration>
           <!-- Embedded members get the thread layout of most servers, as processes do from MachineKind -->
           <argLine>${kvorum.test.jvm} ${kvorum.test.compiler} -XX:ActiveProcessorCount=8 "-Djava.io.tmpdir=${kvorum.e2e.tmpdir}"</argLine>
-          <!-- The longest classes, in the packages docs and e2e.alternative, start first. Methods keep JUnit's order -->
+          <!-- Classes start in the same order on every machine. Methods keep JUnit's order -->
           <runOrder>alphabetical</runOrder>
           <properties>
             <configurationParameters>

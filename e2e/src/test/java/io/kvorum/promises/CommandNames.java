@@ -1,7 +1,7 @@
 package io.kvorum.promises;
 
+import io.kvorum.e2e.fixtures.PackagedServer;
 import io.kvorum.server.Main;
-import io.kvorum.server.process.PackagedServer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -2,9 +2,9 @@ package io.kvorum.promises;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kvorum.e2e.fixtures.ServerProcess;
 import io.kvorum.promises.program.EmbeddedProgram;
 import io.kvorum.promises.program.SimulatedProgram;
-import io.kvorum.server.process.ServerProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

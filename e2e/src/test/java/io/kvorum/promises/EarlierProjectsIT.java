@@ -2,12 +2,12 @@ package io.kvorum.promises;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kvorum.docs.SeparateBuild;
-import io.kvorum.e2e.Http;
+import io.kvorum.e2e.fixtures.Http;
+import io.kvorum.e2e.fixtures.PackagedServer;
+import io.kvorum.e2e.fixtures.PackedDirectory;
+import io.kvorum.e2e.fixtures.SeparateBuild;
+import io.kvorum.e2e.fixtures.ServerProcess;
 import io.kvorum.promises.program.EmbeddedProgram;
-import io.kvorum.server.earlier.PackedDirectory;
-import io.kvorum.server.process.PackagedServer;
-import io.kvorum.server.process.ServerProcess;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

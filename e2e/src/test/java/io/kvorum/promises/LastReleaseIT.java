@@ -1,7 +1,7 @@
 package io.kvorum.promises;
 
-import static io.kvorum.e2e.cluster.MixedReleaseCluster.Build.CURRENT;
-import static io.kvorum.e2e.cluster.MixedReleaseCluster.Build.LAST_RELEASE;
+import static io.kvorum.e2e.fixtures.MixedReleaseCluster.Build.CURRENT;
+import static io.kvorum.e2e.fixtures.MixedReleaseCluster.Build.LAST_RELEASE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kvorum.api.etcdserverpb.HashKVRequest;
@@ -9,15 +9,15 @@ import io.kvorum.api.etcdserverpb.LeaseGrantRequest;
 import io.kvorum.api.etcdserverpb.LeaseRevokeRequest;
 import io.kvorum.api.etcdserverpb.LeaseTimeToLiveRequest;
 import io.kvorum.api.etcdserverpb.LeaseTimeToLiveResponse;
-import io.kvorum.e2e.GrpcClient;
-import io.kvorum.e2e.RandomComparison;
-import io.kvorum.e2e.Requests;
-import io.kvorum.e2e.cluster.CheckedLoad;
-import io.kvorum.e2e.cluster.Clusters;
-import io.kvorum.e2e.cluster.Fingerprints;
-import io.kvorum.e2e.cluster.MixedReleaseCluster;
-import io.kvorum.server.process.LastRelease;
-import io.kvorum.server.process.ServerProcess;
+import io.kvorum.e2e.fixtures.CheckedLoad;
+import io.kvorum.e2e.fixtures.Clusters;
+import io.kvorum.e2e.fixtures.Fingerprints;
+import io.kvorum.e2e.fixtures.GrpcClient;
+import io.kvorum.e2e.fixtures.LastRelease;
+import io.kvorum.e2e.fixtures.MixedReleaseCluster;
+import io.kvorum.e2e.fixtures.RandomComparison;
+import io.kvorum.e2e.fixtures.Requests;
+import io.kvorum.e2e.fixtures.ServerProcess;
 import io.kvorum.testing.TestCluster;
 import io.kvorum.testing.TestMember;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package io.kvorum.promises;
 
-import io.kvorum.e2e.PluginJar;
+import io.kvorum.e2e.fixtures.PluginJar;
 import io.kvorum.examples.atonce.AtOncePlugin;
 import io.kvorum.examples.redis.RedisPlugin;
 import io.kvorum.examples.sameprocess.SameProcessPlugin;

@@ -3,7 +3,7 @@ package io.kvorum.promises;
 import io.kvorum.api.Kv;
 import io.kvorum.api.NodeHealth;
 import io.kvorum.api.rpc.EtcdRpcs;
-import io.kvorum.e2e.Http;
+import io.kvorum.e2e.fixtures.Http;
 import io.kvorum.promises.surface.ClassesOfModule;
 import io.kvorum.server.Kvorum;
 import io.kvorum.tck.sim.RecordedMetrics;

@@ -3,7 +3,7 @@ package io.kvorum.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.kvorum.e2e.Http;
+import io.kvorum.e2e.fixtures.Http;
 import io.kvorum.server.plugin.PluginLoader;
 import io.kvorum.server.plugin.PluginRegistry;
 import io.kvorum.spi.ComponentException;

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import io.kvorum.client.EtcdClient;
 import io.kvorum.client.TlsOptions;
 import io.kvorum.client.error.EtcdException;
-import io.kvorum.server.process.EmbeddedServers;
+import io.kvorum.e2e.fixtures.EmbeddedServers;
 import io.kvorum.tck.certificate.IssuedCertificate;
 import io.kvorum.tck.certificate.TestAuthority;
 import java.io.IOException;

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kvorum.client.EtcdClient;
 import io.kvorum.client.keys.Keys;
-import io.kvorum.e2e.Http;
-import io.kvorum.e2e.Programs;
-import io.kvorum.e2e.ctl.CtlResult;
+import io.kvorum.e2e.fixtures.CtlResult;
+import io.kvorum.e2e.fixtures.Http;
+import io.kvorum.e2e.fixtures.Programs;
 import io.kvorum.raft.RaftFactory;
 import io.kvorum.server.Kvorum;
 import io.kvorum.simulation.part.ConsensusDecorator;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kvorum.client.DnsDiscovery;
 import io.kvorum.client.error.EtcdException;
-import io.kvorum.server.dns.DnsServer;
+import io.kvorum.e2e.fixtures.DnsServer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;

@@ -56,7 +56,7 @@ import io.kvorum.client.RangePages;
 import io.kvorum.client.Watcher;
 import io.kvorum.client.error.CompactedException;
 import io.kvorum.client.error.EtcdException;
-import io.kvorum.e2e.TestClients;
+import io.kvorum.e2e.fixtures.TestClients;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.kvorum.e2e.client;
 
-import io.kvorum.e2e.Programs;
-import io.kvorum.e2e.RealEtcd;
+import io.kvorum.e2e.fixtures.Programs;
+import io.kvorum.e2e.fixtures.RealEtcd;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;

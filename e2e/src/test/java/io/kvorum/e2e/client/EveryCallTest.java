@@ -1,6 +1,6 @@
 package io.kvorum.e2e.client;
 
-import io.kvorum.server.process.EmbeddedServers;
+import io.kvorum.e2e.fixtures.EmbeddedServers;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kvorum.client.EtcdClient;
 import io.kvorum.client.TlsOptions;
-import io.kvorum.e2e.Programs;
-import io.kvorum.server.process.EmbeddedServers;
-import io.kvorum.server.process.ServerProcess;
+import io.kvorum.e2e.fixtures.EmbeddedServers;
+import io.kvorum.e2e.fixtures.Programs;
+import io.kvorum.e2e.fixtures.ServerProcess;
 import io.kvorum.testing.ChildProcess;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

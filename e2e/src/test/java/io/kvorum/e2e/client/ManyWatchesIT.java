@@ -8,7 +8,7 @@ import io.kvorum.client.EtcdClient;
 import io.kvorum.client.Watcher;
 import io.kvorum.client.recipe.DistributedLock;
 import io.kvorum.client.recipe.Ownership;
-import io.kvorum.e2e.cluster.Clusters;
+import io.kvorum.e2e.fixtures.Clusters;
 import io.kvorum.testing.TestCluster;
 import io.kvorum.testing.TestMember;
 import java.nio.file.Path;

@@ -4,11 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kvorum.api.etcdserverpb.MemberListRequest;
 import io.kvorum.api.etcdserverpb.MemberListResponse;
-import io.kvorum.e2e.Programs;
-import io.kvorum.e2e.Requests;
-import io.kvorum.e2e.transcript.Step.Run;
-import io.kvorum.e2e.transcript.TranscriptReader;
-import io.kvorum.server.process.ServerProcess;
+import io.kvorum.e2e.fixtures.Clusters;
+import io.kvorum.e2e.fixtures.Programs;
+import io.kvorum.e2e.fixtures.Requests;
+import io.kvorum.e2e.fixtures.ServerProcess;
+import io.kvorum.e2e.fixtures.transcript.Step.Run;
+import io.kvorum.e2e.fixtures.transcript.TranscriptReader;
 import io.kvorum.testing.TestCluster;
 import io.kvorum.testing.TestMember;
 import java.nio.file.Path;

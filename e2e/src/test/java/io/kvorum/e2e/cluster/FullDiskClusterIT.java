@@ -3,9 +3,12 @@ package io.kvorum.e2e.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kvorum.api.etcdserverpb.StatusResponse;
-import io.kvorum.e2e.Http;
-import io.kvorum.e2e.Injected;
-import io.kvorum.e2e.SmallDisk;
+import io.kvorum.e2e.fixtures.Clusters;
+import io.kvorum.e2e.fixtures.Http;
+import io.kvorum.e2e.fixtures.Injected;
+import io.kvorum.e2e.fixtures.Judgement;
+import io.kvorum.e2e.fixtures.Load;
+import io.kvorum.e2e.fixtures.SmallDisk;
 import io.kvorum.testing.Await;
 import io.kvorum.testing.TestCluster;
 import io.kvorum.testing.TestMember;

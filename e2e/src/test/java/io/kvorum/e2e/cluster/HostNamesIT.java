@@ -2,9 +2,10 @@ package io.kvorum.e2e.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kvorum.server.process.MachineKind;
-import io.kvorum.server.process.PackagedServer;
-import io.kvorum.server.process.ServerProcess;
+import io.kvorum.e2e.fixtures.Clusters;
+import io.kvorum.e2e.fixtures.MachineKind;
+import io.kvorum.e2e.fixtures.PackagedServer;
+import io.kvorum.e2e.fixtures.ServerProcess;
 import io.kvorum.tck.certificate.IssuedCertificate;
 import io.kvorum.tck.certificate.TestAuthority;
 import io.kvorum.testing.Await;

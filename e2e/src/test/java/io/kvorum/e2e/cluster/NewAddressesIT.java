@@ -2,8 +2,8 @@ package io.kvorum.e2e.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kvorum.server.process.PackagedServer;
-import io.kvorum.server.process.ServerProcess;
+import io.kvorum.e2e.fixtures.PackagedServer;
+import io.kvorum.e2e.fixtures.ServerProcess;
 import io.kvorum.testing.Await;
 import io.kvorum.testing.ChildProcess;
 import java.io.IOException;

@@ -3,7 +3,7 @@ package io.kvorum.e2e.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kvorum.client.EtcdClient;
-import io.kvorum.server.process.PackagedServer;
+import io.kvorum.e2e.fixtures.PackagedServer;
 import io.kvorum.testing.TestMember;
 import org.junit.jupiter.api.Test;
 

@@ -2,6 +2,9 @@ package io.kvorum.e2e.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kvorum.e2e.fixtures.Clusters;
+import io.kvorum.e2e.fixtures.Judgement;
+import io.kvorum.e2e.fixtures.Load;
 import io.kvorum.spi.Bytes;
 import io.kvorum.spi.MemberId;
 import io.kvorum.spi.consensus.Membership;

@@ -3,8 +3,9 @@ package io.kvorum.e2e.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kvorum.benchmarks.server.SlowSyncs;
-import io.kvorum.e2e.Http;
-import io.kvorum.e2e.Programs;
+import io.kvorum.e2e.fixtures.Clusters;
+import io.kvorum.e2e.fixtures.Http;
+import io.kvorum.e2e.fixtures.Programs;
 import io.kvorum.testing.Await;
 import io.kvorum.testing.TestCluster;
 import io.kvorum.testing.TestMember;

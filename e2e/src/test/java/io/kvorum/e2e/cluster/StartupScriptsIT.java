@@ -1,6 +1,7 @@
 package io.kvorum.e2e.cluster;
 
 import io.kvorum.api.etcdserverpb.ResponseHeader;
+import io.kvorum.e2e.fixtures.Clusters;
 import io.kvorum.spi.MemberId;
 import io.kvorum.testing.Await;
 import io.kvorum.testing.TestCluster;

@@ -3,9 +3,13 @@ package io.kvorum.e2e.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kvorum.api.etcdserverpb.StatusResponse;
-import io.kvorum.e2e.Http;
-import io.kvorum.e2e.Injected;
-import io.kvorum.e2e.PluginJar;
+import io.kvorum.e2e.fixtures.Clusters;
+import io.kvorum.e2e.fixtures.Http;
+import io.kvorum.e2e.fixtures.Injected;
+import io.kvorum.e2e.fixtures.Judgement;
+import io.kvorum.e2e.fixtures.LeaderWaits;
+import io.kvorum.e2e.fixtures.Load;
+import io.kvorum.e2e.fixtures.PluginJar;
 import io.kvorum.spi.wal.WalDecorator;
 import io.kvorum.testing.Await;
 import io.kvorum.testing.TestCluster;

@@ -3,11 +3,11 @@ package io.kvorum.e2e.docs;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kvorum.e2e.PluginJar;
-import io.kvorum.e2e.Programs;
-import io.kvorum.e2e.cluster.Clusters;
+import io.kvorum.e2e.fixtures.Clusters;
+import io.kvorum.e2e.fixtures.PackagedServer;
+import io.kvorum.e2e.fixtures.PluginJar;
+import io.kvorum.e2e.fixtures.Programs;
 import io.kvorum.examples.paxos.PaxosPlugin;
-import io.kvorum.server.process.PackagedServer;
 import io.kvorum.testing.TestCluster;
 import io.kvorum.testing.TestMember;
 import java.nio.file.Files;

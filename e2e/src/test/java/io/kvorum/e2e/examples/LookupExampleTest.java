@@ -7,7 +7,7 @@ import com.google.protobuf.BytesValue;
 import io.grpc.ManagedChannel;
 import io.grpc.ManagedChannelBuilder;
 import io.grpc.stub.StreamObserver;
-import io.kvorum.e2e.Http;
+import io.kvorum.e2e.fixtures.Http;
 import io.kvorum.examples.lookup.LookupGrpc;
 import io.kvorum.examples.lookup.LookupPlugin;
 import io.kvorum.server.Kvorum;

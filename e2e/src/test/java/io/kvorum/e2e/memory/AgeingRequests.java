@@ -5,6 +5,7 @@ import com.google.protobuf.Message;
 import com.google.protobuf.TextFormat;
 import io.kvorum.api.rpc.EtcdRpcs;
 import io.kvorum.api.rpc.Rpc;
+import io.kvorum.e2e.fixtures.ManyKeys;
 import java.util.List;
 import java.util.Map;
 

@@ -1,6 +1,6 @@
 package io.kvorum.e2e.memory;
 
-import static io.kvorum.e2e.memory.LargeValueOperations.KEYS;
+import static io.kvorum.e2e.fixtures.LargeValueOperations.KEYS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -8,6 +8,7 @@ import com.google.protobuf.ByteString;
 import io.kvorum.api.Reply;
 import io.kvorum.api.RequestContext;
 import io.kvorum.api.etcdserverpb.PutRequest;
+import io.kvorum.e2e.fixtures.LargeValueOperations;
 import io.kvorum.server.Kvorum;
 import io.kvorum.tck.Await;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.kvorum.e2e.memory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kvorum.e2e.Http;
+import io.kvorum.e2e.fixtures.Http;
 import io.kvorum.testing.ChildProcess;
 import io.kvorum.testing.TestMember;
 import java.nio.file.Path;

@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import io.kvorum.api.etcdserverpb.CompactionRequest;
-import io.kvorum.e2e.GrpcClient;
-import io.kvorum.e2e.Http;
-import io.kvorum.server.process.ServerProcess;
+import io.kvorum.e2e.fixtures.GrpcClient;
+import io.kvorum.e2e.fixtures.Http;
+import io.kvorum.e2e.fixtures.LargeRequests;
+import io.kvorum.e2e.fixtures.ManyKeys;
+import io.kvorum.e2e.fixtures.ServerProcess;
+import io.kvorum.e2e.fixtures.SmallHeaps;
 import io.kvorum.testing.Await;
 import java.nio.file.Path;
 import java.time.Duration;

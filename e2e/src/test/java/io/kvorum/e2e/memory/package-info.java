@@ -1,4 +1,4 @@
-/** Real members with small heaps under large requests, and after many requests. */
+/** Members at their memory limit, clients that hold memory, and leaks. */
 @NullMarked
 package io.kvorum.e2e.memory;
 

@@ -2,7 +2,7 @@ package io.kvorum.e2e.packages;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kvorum.server.process.PackagedServer;
+import io.kvorum.e2e.fixtures.PackagedServer;
 import io.kvorum.testing.ChildProcess;
 import io.kvorum.testing.TestCluster;
 import java.io.IOException;

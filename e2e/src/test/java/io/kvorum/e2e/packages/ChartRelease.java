@@ -2,6 +2,8 @@ package io.kvorum.e2e.packages;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kvorum.e2e.fixtures.Chart;
+import io.kvorum.e2e.fixtures.Tree;
 import io.kvorum.tck.certificate.IssuedCertificate;
 import io.kvorum.tck.certificate.TestAuthority;
 import io.kvorum.testing.Await;

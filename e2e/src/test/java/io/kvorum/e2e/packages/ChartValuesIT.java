@@ -3,7 +3,9 @@ package io.kvorum.e2e.packages;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.kvorum.e2e.Programs;
+import io.kvorum.e2e.fixtures.Chart;
+import io.kvorum.e2e.fixtures.Programs;
+import io.kvorum.e2e.fixtures.Tree;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

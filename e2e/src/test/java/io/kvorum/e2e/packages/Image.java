@@ -2,6 +2,7 @@ package io.kvorum.e2e.packages;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kvorum.e2e.fixtures.Tree;
 import io.kvorum.testing.ChildProcess;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,7 +3,7 @@ package io.kvorum.e2e.packages;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.kvorum.server.process.PackagedServer;
+import io.kvorum.e2e.fixtures.PackagedServer;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -1,6 +1,6 @@
 package io.kvorum.e2e.packages;
 
-import io.kvorum.e2e.Programs;
+import io.kvorum.e2e.fixtures.Programs;
 import io.kvorum.testing.Await;
 import io.kvorum.testing.ChildProcess;
 import java.io.IOException;

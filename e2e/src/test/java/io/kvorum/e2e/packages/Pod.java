@@ -2,8 +2,9 @@ package io.kvorum.e2e.packages;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kvorum.e2e.fixtures.PackagedServer;
+import io.kvorum.e2e.fixtures.Tree;
 import io.kvorum.e2e.packages.PodNetwork.Namespace;
-import io.kvorum.server.process.PackagedServer;
 import io.kvorum.testing.ChildProcess;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -2,7 +2,7 @@ package io.kvorum.e2e.packages;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kvorum.e2e.Programs;
+import io.kvorum.e2e.fixtures.Programs;
 import io.kvorum.testing.Await;
 import io.kvorum.testing.ChildProcess;
 import java.io.IOException;

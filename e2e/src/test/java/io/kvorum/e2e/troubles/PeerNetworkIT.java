@@ -2,8 +2,8 @@ package io.kvorum.e2e.troubles;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kvorum.e2e.cluster.Clusters;
-import io.kvorum.server.process.ServerProcess;
+import io.kvorum.e2e.fixtures.Clusters;
+import io.kvorum.e2e.fixtures.ServerProcess;
 import io.kvorum.testing.TestCluster;
 import io.kvorum.testing.TestMember;
 import java.nio.file.Path;

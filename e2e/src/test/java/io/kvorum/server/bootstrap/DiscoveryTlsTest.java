@@ -3,7 +3,7 @@ package io.kvorum.server.bootstrap;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import io.kvorum.server.process.EmbeddedServers;
+import io.kvorum.e2e.fixtures.EmbeddedServers;
 import io.kvorum.tck.certificate.IssuedCertificate;
 import io.kvorum.tck.certificate.TestAuthority;
 import java.nio.file.Path;

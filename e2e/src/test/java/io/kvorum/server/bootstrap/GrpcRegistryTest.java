@@ -3,10 +3,10 @@ package io.kvorum.server.bootstrap;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.kvorum.e2e.Http;
+import io.kvorum.e2e.fixtures.EmbeddedServers;
+import io.kvorum.e2e.fixtures.Http;
+import io.kvorum.e2e.fixtures.ServerProcess;
 import io.kvorum.server.Kvorum;
-import io.kvorum.server.process.EmbeddedServers;
-import io.kvorum.server.process.ServerProcess;
 import io.kvorum.spi.ComponentException;
 import java.net.URI;
 import java.net.http.HttpRequest;

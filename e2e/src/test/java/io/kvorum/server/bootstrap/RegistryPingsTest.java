@@ -2,7 +2,7 @@ package io.kvorum.server.bootstrap;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kvorum.server.process.EmbeddedServers;
+import io.kvorum.e2e.fixtures.EmbeddedServers;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;

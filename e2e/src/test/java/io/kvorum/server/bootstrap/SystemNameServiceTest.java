@@ -3,9 +3,9 @@ package io.kvorum.server.bootstrap;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.kvorum.e2e.fixtures.DnsServer;
+import io.kvorum.e2e.fixtures.DnsServer.Manner;
 import io.kvorum.server.bootstrap.NameService.Service;
-import io.kvorum.server.dns.DnsServer;
-import io.kvorum.server.dns.DnsServer.Manner;
 import io.kvorum.spi.ComponentException;
 import io.kvorum.testing.Await;
 import java.net.UnknownHostException;

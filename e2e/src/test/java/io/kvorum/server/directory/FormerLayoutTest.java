@@ -3,7 +3,7 @@ package io.kvorum.server.directory;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.kvorum.e2e.SmallDisk;
+import io.kvorum.e2e.fixtures.SmallDisk;
 import io.kvorum.server.directory.FormerLayout.Step;
 import io.kvorum.server.directory.NodeIdentity.Stage;
 import io.kvorum.spi.ComponentException;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kvorum.api.etcdserverpb.Member;
+import io.kvorum.e2e.fixtures.ServerProcess;
 import io.kvorum.engine.cluster.MembersProtocol;
 import io.kvorum.engine.cluster.MembersProtocol.Members;
 import io.kvorum.server.Kvorum;
@@ -12,7 +13,6 @@ import io.kvorum.server.config.ConfigurationSources;
 import io.kvorum.server.config.ConfigurationSources.Request;
 import io.kvorum.server.plugin.PluginLoader;
 import io.kvorum.server.plugin.PluginRegistry;
-import io.kvorum.server.process.ServerProcess;
 import io.kvorum.server.runtime.OpenResources;
 import io.kvorum.server.runtime.ThreadedNodeRuntime;
 import io.kvorum.spi.Bytes;

@@ -2,10 +2,10 @@ package io.kvorum.server.peers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kvorum.e2e.fixtures.ServerProcess;
 import io.kvorum.engine.cluster.MembersProtocol;
 import io.kvorum.engine.origin.OwnHistory;
 import io.kvorum.server.config.Configuration;
-import io.kvorum.server.process.ServerProcess;
 import io.kvorum.server.runtime.OpenResources;
 import io.kvorum.server.runtime.ThreadedNodeRuntime;
 import io.kvorum.spi.Bytes;

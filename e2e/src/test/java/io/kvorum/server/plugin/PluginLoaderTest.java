@@ -3,7 +3,7 @@ package io.kvorum.server.plugin;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.kvorum.e2e.PluginJar;
+import io.kvorum.e2e.fixtures.PluginJar;
 import io.kvorum.server.plugin.library.AbsentLibrary;
 import io.kvorum.server.plugin.library.NeedsItAtOnce;
 import io.kvorum.server.plugin.library.NeedsItForItsParts;

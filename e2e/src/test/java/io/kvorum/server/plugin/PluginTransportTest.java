@@ -48,7 +48,7 @@ import io.kvorum.api.etcdserverpb.WatchRequest;
 import io.kvorum.api.rpc.Services;
 import io.kvorum.api.v3electionpb.CampaignRequest;
 import io.kvorum.api.v3lockpb.LockRequest;
-import io.kvorum.e2e.Http;
+import io.kvorum.e2e.fixtures.Http;
 import io.kvorum.engine.auth.KnownCaller;
 import io.kvorum.engine.call.KnownContext;
 import io.kvorum.engine.health.Monitoring;

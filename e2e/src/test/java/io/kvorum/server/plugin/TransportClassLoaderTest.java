@@ -3,7 +3,7 @@ package io.kvorum.server.plugin;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kvorum.api.rpc.Services;
-import io.kvorum.e2e.PluginJar;
+import io.kvorum.e2e.fixtures.PluginJar;
 import io.kvorum.server.Kvorum;
 import io.kvorum.spi.KvorumPlugin;
 import io.kvorum.spi.SpiVersion;

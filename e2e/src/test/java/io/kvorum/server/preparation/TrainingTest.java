@@ -2,7 +2,7 @@ package io.kvorum.server.preparation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kvorum.e2e.Http;
+import io.kvorum.e2e.fixtures.Http;
 import io.kvorum.server.Kvorum;
 import java.net.URI;
 import java.util.concurrent.atomic.AtomicBoolean;

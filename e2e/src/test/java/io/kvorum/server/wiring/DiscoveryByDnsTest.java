@@ -2,15 +2,15 @@ package io.kvorum.server.wiring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kvorum.e2e.GrpcClient;
+import io.kvorum.e2e.fixtures.DnsServer;
+import io.kvorum.e2e.fixtures.GrpcClient;
+import io.kvorum.e2e.fixtures.ServerProcess;
 import io.kvorum.server.bootstrap.SystemNameService;
 import io.kvorum.server.config.Configuration;
 import io.kvorum.server.config.ConfigurationSources;
 import io.kvorum.server.config.ConfigurationSources.Request;
-import io.kvorum.server.dns.DnsServer;
 import io.kvorum.server.plugin.PluginLoader;
 import io.kvorum.server.plugin.PluginRegistry;
-import io.kvorum.server.process.ServerProcess;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;

@@ -4,15 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.kvorum.client.EtcdClient;
-import io.kvorum.e2e.Loopback;
-import io.kvorum.e2e.TestClients;
+import io.kvorum.e2e.fixtures.Loopback;
+import io.kvorum.e2e.fixtures.ServerProcess;
+import io.kvorum.e2e.fixtures.TestClients;
 import io.kvorum.server.bootstrap.SystemNameService;
 import io.kvorum.server.config.Configuration;
 import io.kvorum.server.config.ConfigurationSources;
 import io.kvorum.server.config.ConfigurationSources.Request;
 import io.kvorum.server.plugin.PluginLoader;
 import io.kvorum.server.plugin.PluginRegistry;
-import io.kvorum.server.process.ServerProcess;
 import io.kvorum.tck.certificate.IssuedCertificate;
 import io.kvorum.tck.certificate.TestAuthority;
 import java.nio.file.Path;

@@ -1,5 +1,0 @@
-/** Tests that the protocol fuzzer and the contract kit find bugs that are planted in the sources of Raft and of the examples. */
-@NullMarked
-package io.kvorum.docs.fuzz;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-package io.kvorum.e2e.alternative;
-
-@Variant({"kvorum.testing.consensus=ratis", "kvorum.failures.long=false"})
-final class RatisIT extends EngineSuites {}

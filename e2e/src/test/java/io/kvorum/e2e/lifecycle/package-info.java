@@ -1,5 +1,0 @@
-/** Real processes that lose their disks, start in any order and see their volumes come and go. */
-@NullMarked
-package io.kvorum.e2e.lifecycle;
-
-import org.jspecify.annotations.NullMarked;

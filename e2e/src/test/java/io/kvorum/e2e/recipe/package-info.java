@@ -1,5 +1,0 @@
-/** The client's everyday calls and recipes, against Kvorum and real etcds. */
-@NullMarked
-package io.kvorum.e2e.recipe;
-
-import org.jspecify.annotations.NullMarked;

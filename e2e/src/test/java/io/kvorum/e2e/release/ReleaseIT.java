@@ -1,0 +1,168 @@
+package io.kvorum.e2e.release;
+
+import static io.kvorum.e2e.fixtures.ProjectFiles.replace;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kvorum.e2e.fixtures.PackagedServer;
+import io.kvorum.e2e.fixtures.Page;
+import io.kvorum.e2e.fixtures.Programs;
+import io.kvorum.e2e.fixtures.SeparateBuild;
+import io.kvorum.e2e.fixtures.ServerProcess;
+import io.kvorum.e2e.fixtures.Shell;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Builds a release from the working tree, and uses only its files, as a new user would. */
+@EnabledOnOs(OS.LINUX)
+final class ReleaseIT {
+    private static final String VERSION = "9.8.7";
+    private static final int BUILD_SECONDS = 1_800;
+
+    /**
+     * The short form packages the classes that this build has compiled. Without its indexes, Javadoc still reads and documents every
+     * module, but writes far fewer pages.
+     */
+    private static final boolean SHORT = Boolean.getBoolean("kvorum.release.short");
+
+    private static final String SHORT_OPTIONS = "-Dmaven.main.skip=true -Duse=false -Dnoindex=true -Dnotree=true";
+
+    @TempDir
+    static Path directory;
+
+    private static Path release;
+    private static SeparateBuild build;
+
+    @BeforeAll
+    @Timeout(BUILD_SECONDS + 60)
+    static void release() throws IOException {
+        Programs.require("git");
+        // The script builds the last commit, which the tree under test may not have.
+        shell().variable("TREE", Page.ROOT.toAbsolutePath().toString())
+                .variable("OPTIONS", SHORT ? SHORT_OPTIONS : "")
+                .timeoutSeconds(BUILD_SECONDS)
+                .succeed("""
+                    git init --quiet clone
+                    git --git-dir=clone/.git --work-tree="$TREE" add --all
+                    [ -z "$OPTIONS" ] || git --git-dir=clone/.git --work-tree="$TREE" add --force ':(glob)**/target/classes/**/*.class'
+                    git -C clone -c user.name=test -c user.email=test@example.com -c commit.gpgSign=false commit --quiet --message=tree
+                    git -C clone reset --quiet --hard
+                    clone/.ci/release\s""" + VERSION + " $OPTIONS");
+        release = directory.resolve("clone/target/release/" + VERSION);
+        build = new SeparateBuild(directory, release.resolve("maven"));
+    }
+
+    @Test
+    void theServerRuns() {
+        shell().succeed("(cd '" + release + "' && sha256sum --check --quiet SHA256SUMS)");
+        shell().succeed("tar xf '" + release.resolve("kvorum-" + VERSION + ".tar.gz") + "'");
+
+        try (ServerProcess server = ServerProcess.packagedIn(directory.resolve("kvorum-" + VERSION), directory)) {
+            server.start();
+            shell().succeed("kvorum-" + VERSION + "/bin/kvorumctl --command-timeout=60s --endpoints="
+                    + server.endpoint() + " put key value");
+        }
+    }
+
+    /** The commands of docs/workloads.md. Without an etcd, the replay measures only Kvorum. */
+    @Test
+    void theWorkloadToolRecordsChecksAndReplays(@TempDir Path home) {
+        Shell shell = new Shell(home).timeoutSeconds(600).variable("RELEASE", release.toString());
+        PackagedServer.variables().forEach(shell::variable);
+        shell.variable("VERSION", VERSION).variable("ETCD", "").succeed("""
+            tar xf "$RELEASE/kvorum-$VERSION.tar.gz"
+            tar xf "$RELEASE/kvorum-workload-$VERSION.tar.gz"
+            cd "kvorum-workload-$VERSION"
+            grep picocli licenses/THIRD-PARTY.txt
+            ls LICENSE NOTICE licenses/com.google.protobuf.txt""");
+        List<String> commands = Page.of("docs/workloads.md")
+                .blocks("sh")
+                .get(0)
+                .code()
+                .lines()
+                .map(line -> line.replaceFirst(" +#.*", ""))
+                .toList();
+
+        try (ServerProcess server =
+                ServerProcess.packagedIn(home.resolve("kvorum-" + VERSION), home, "--prepare-after=0s")) {
+            server.start();
+            String record = commands.get(0).replace("http://127.0.0.1:2379", server.endpoint());
+            shell.succeed("""
+                PATH="$PWD/kvorum-workload-$VERSION/bin:$PWD/kvorum-$VERSION/bin:$PATH"
+                kvorumctl prepare # or else it runs in the background, and may outlast the test
+                coproc recorder { exec %s --listen=127.0.0.1:0; }
+                pid=$recorder_PID
+                exec 3<&"${recorder[0]}"
+                proxy=$(sed -n '/^Recording to/{s/.* at \\([^ ,]*\\),.*/\\1/p;q;}' <&3)
+                kvorumctl --command-timeout=60s --endpoints="$proxy" put key value
+                kill $pid
+                wait $pid
+                %s --directory=servers > check.txt
+                %s --directory=servers > replay.txt""".formatted(record, commands.get(1), commands.get(2)));
+        }
+        assertThat(home.resolve("check.txt")).content().contains("1 responses", "EQUAL");
+        assertThat(home.resolve("replay.txt")).content().contains("| Put | 1 |", "| replay | rate/s |");
+    }
+
+    /** Scanners recognise the format by the suffix {@code .cdx.json}. */
+    @Test
+    void theBillOfMaterialsHasBothNames() {
+        for (String suffix : List.of("-sbom.json", "-sbom.cdx.json")) {
+            assertThat(release.resolve("kvorum-" + VERSION + suffix))
+                    .content()
+                    .contains("CycloneDX", "pkg:maven/org.mapdb/mapdb@");
+        }
+    }
+
+    @Test
+    void aProgramEmbedsIt() throws Exception {
+        Path project = directory.resolve("program");
+        build.copy(Path.of("src/it/embedding-program"), project);
+        String dependency = Page.of("docs/embedding.md").blocks("xml").get(0).code();
+        replace(project.resolve("pom.xml"), "<!-- dependency -->", dependency.replace(PackagedServer.VERSION, VERSION));
+        replace(project.resolve("src/main/java/demo/Program.java"), "io.kvorum.server.", "io.kvorum.isolated.");
+
+        build.run(
+                project,
+                "compile",
+                "org.apache.maven.plugins:maven-dependency-plugin:build-classpath",
+                "-Dmdep.outputFile=libraries");
+
+        shell().succeed(
+                        "\"$JAVA_HOME/bin/java\" -cp \"program/target/classes:$(cat program/libraries)\" demo.Program > put.txt");
+        assertThat(directory.resolve("put.txt")).content().contains("\"revision\":\"2\"");
+    }
+
+    @Tag("deep")
+    @Test
+    void aGeneratedPluginPassesItsTests() throws Exception {
+        String plugin =
+                "org.apache.maven.plugins:maven-archetype-plugin:" + System.getProperty("archetype-plugin.version");
+        String generate =
+                Page.of("docs/plugins/interceptor.md").blocks("sh").get(0).code();
+        build.run(
+                directory,
+                generate.replace("mvn -B archetype", plugin)
+                        .replace(PackagedServer.VERSION, VERSION)
+                        .split("[\\s\\\\]+"));
+
+        // The archetype leaves one statement to its user.
+        replace(
+                directory.resolve("mine/src/main/java/com/example/mine/MineInterceptor.java"),
+                "// TODO INT-1",
+                "call.refuse(io.kvorum.api.error.ErrorCode.PERMISSION_DENIED.exception()); //");
+
+        assertThat(build.run(directory.resolve("mine"), "test")).containsPattern("Tests run: [1-9]\\d*, Failures: 0");
+    }
+
+    private static Shell shell() {
+        return new Shell(directory).variable("JAVA_HOME", System.getProperty("java.home"));
+    }
+}

@@ -1,0 +1,77 @@
+package io.kvorum.e2e.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kvorum.api.etcdserverpb.WatchCreateRequest;
+import io.kvorum.e2e.fixtures.GrpcClient;
+import io.kvorum.e2e.fixtures.ServerProcess;
+import io.kvorum.e2e.fixtures.WatchStream;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The bytecodes that one call takes on the event loop. A young server interprets each of them, on any machine. */
+final class CallCostIT {
+    private static final int SAMPLES = 3;
+
+    /** The debugger stops at each bytecode, so a call can take a minute on a busy machine. */
+    private static final long SINGLE_STEPPING_SECONDS = 300;
+
+    @TempDir
+    Path directory;
+
+    private record Call(String name, long bytecodesMax, Runnable make) {}
+
+    /** The default transport takes four times as many steps, so only its put is counted here. */
+    @ParameterizedTest
+    @CsvSource({"grpc-direct, 40000, 45000, 3", "grpc, 150000, 200000, 1"})
+    void callsTakeAShortWay(String transport, long unaryMax, long watchedMax, int countedCalls) throws Exception {
+        int port = ServerProcess.freePort();
+        try (ServerProcess server = ServerProcess.in(directory, "--client-transports=" + transport + ",http")
+                        .variable("KVORUM_JAVA_OPTS", BytecodeCounter.option(port))
+                        .start();
+                GrpcClient client = new GrpcClient(server.endpoint(), SINGLE_STEPPING_SECONDS);
+                WatchStream watch = client.watch()) {
+            watch.create(WatchCreateRequest.newBuilder().setKey(GrpcClient.bytes("watched")))
+                    .next();
+            List<Call> calls = List.of(
+                    new Call("put", unaryMax, () -> client.put("key", "value")),
+                    new Call("get", unaryMax, () -> client.get("key")),
+                    new Call("put and its event", watchedMax, () -> {
+                        client.put("watched", "value");
+                        watch.next();
+                    }));
+            // The first calls load classes and fill pools.
+            for (int i = 0; i < 50; i++) {
+                calls.forEach(call -> call.make().run());
+            }
+
+            try (BytecodeCounter counter = new BytecodeCounter(port, "kvorum-client")) {
+                for (Call call : calls.subList(0, countedCalls)) {
+                    assertThat(median(counter, call)).as(call.name()).isBetween(1_000L, call.bytecodesMax());
+                }
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @Tag("deep")
+    @CsvSource("grpc, 150000, 200000")
+    void callsThroughGrpcJavaStayWithinTheirBounds(String transport, long unaryMax, long watchedMax) throws Exception {
+        callsTakeAShortWay(transport, unaryMax, watchedMax, 3);
+    }
+
+    /** Now and then a timer or a ping falls into a sample. */
+    private static long median(BytecodeCounter counter, Call call) throws InterruptedException {
+        long[] counts = new long[SAMPLES];
+        for (int i = 0; i < SAMPLES; i++) {
+            counts[i] = counter.during(call.make());
+        }
+        Arrays.sort(counts);
+        return counts[SAMPLES / 2];
+    }
+}

@@ -1,0 +1,134 @@
+package io.kvorum.e2e.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.ByteString;
+import io.kvorum.api.error.ErrorCode;
+import io.kvorum.e2e.fixtures.Http;
+import io.kvorum.server.Kvorum;
+import io.kvorum.spi.KvorumPlugin;
+import io.kvorum.spi.SpiVersion;
+import io.kvorum.spi.config.Config;
+import io.kvorum.spi.interceptor.Call;
+import io.kvorum.spi.interceptor.Interceptor;
+import io.kvorum.spi.interceptor.InterceptorContext;
+import io.kvorum.spi.interceptor.InterceptorFactory;
+import io.kvorum.spi.interceptor.KeyAccess;
+import java.net.URI;
+import java.net.http.HttpRequest;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A v2 call on a directory reaches the keys below it, so an interceptor that protects those keys must see them. */
+@Tag("slow")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+final class V2DirectoriesTest {
+    private final Guard guard = new Guard();
+    private Kvorum server;
+
+    @BeforeAll
+    void start() {
+        server = Kvorum.embedded()
+                .inMemory()
+                .port(0)
+                .plugin(guard)
+                .setting("interceptors", "guard")
+                .setting("enable-v2", "true")
+                .start();
+        for (String file : List.of("/a/frozen/key", "/a/frozen-not/key", "/file")) {
+            assertThat(status("PUT", file + "?value=x")).isEqualTo(201);
+        }
+    }
+
+    @AfterAll
+    void stop() {
+        server.close();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "PUT, /a/frozen?dir=true&prevExist=true&ttl=3600, 401",
+        "PUT, /a/frozen?prevExist=true&ttl=3600, 401",
+        "PUT, /a/frozen?prevExist=true&refresh=true&ttl=3600, 401",
+        "PUT, /a/frozen?dir=true&prevExist=true, 401",
+        "PUT, /a?prevExist=true&ttl=3600, 401",
+        "PUT, /b/frozen?dir=true&ttl=3600, 401",
+        "PUT, /b?dir=true&prevExist=false&ttl=3600, 401",
+        "DELETE, /a?recursive=true, 401",
+        "GET, /a/frozen, 401",
+        "GET, /a/frozen?quorum=true, 401",
+        "PUT, /a/frozen-not?dir=true&prevExist=true&ttl=3600, 200",
+        "GET, /a/frozen-not, 200",
+        "POST, /a?dir=true&ttl=3600, 201",
+        "PUT, /c/frozen?dir=true, 201"
+    })
+    void protectedKeysCannotBeReachedThroughADirectoryAboveThem(String method, String path, int status) {
+        guard.refused = access -> Stream.of("/a/frozen/", "/b/frozen/", "/c/frozen/")
+                .anyMatch(prefix -> access.overlaps(ByteString.copyFromUtf8(prefix)));
+
+        assertThat(status(method, path)).isEqualTo(status);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"PUT, /file?prevExist=true&refresh=true&ttl=3600, 200", "GET, /file, 200", "GET, /missing, 404"})
+    void aCallOnAFileIsNoRange(String method, String path, int status) {
+        guard.refused = KeyAccess::isRange;
+
+        assertThat(status(method, path)).isEqualTo(status);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"GET", "DELETE"})
+    void aRecursiveCallNamesItsOwnPathToo(String method) {
+        guard.refused = access -> access.key().toStringUtf8().equals("/file");
+
+        assertThat(status(method, "/file?recursive=true")).isEqualTo(401);
+    }
+
+    private int status(String method, String path) {
+        return Http.send(HttpRequest.newBuilder(URI.create(server.clientEndpoint() + "/v2/keys" + path))
+                        .method(method, HttpRequest.BodyPublishers.noBody()))
+                .statusCode();
+    }
+
+    private static final class Guard implements KvorumPlugin, InterceptorFactory, Interceptor {
+        private volatile Predicate<KeyAccess> refused = access -> false;
+
+        @Override
+        public String name() {
+            return "guard";
+        }
+
+        @Override
+        public int spiVersion() {
+            return SpiVersion.CURRENT;
+        }
+
+        @Override
+        public List<InterceptorFactory> interceptorFactories() {
+            return List.of(this);
+        }
+
+        @Override
+        public Interceptor create(Config config, InterceptorContext context) {
+            return this;
+        }
+
+        @Override
+        public void intercept(Call call) {
+            if (call.keys().stream().anyMatch(refused)) {
+                call.refuse(ErrorCode.PERMISSION_DENIED.exception());
+            } else {
+                call.proceed();
+            }
+        }
+    }
+}

@@ -1,5 +1,0 @@
-/** The smoke test on Windows. {@code WindowsIT} runs the {@code *Scenarios} classes in a Windows JDK under Wine. */
-@NullMarked
-package io.kvorum.e2e.windows;
-
-import org.jspecify.annotations.NullMarked;

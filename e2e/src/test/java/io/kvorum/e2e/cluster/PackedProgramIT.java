@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.kvorum.client.EtcdClient;
 import io.kvorum.e2e.fixtures.PackagedServer;
 import io.kvorum.testing.TestMember;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Clusters of module {@code testing} whose members run the program of an unpacked archive. */
+/** Clusters of module {@code testing} whose members run the program of an unpacked archive. The gate covers that through {@code Clusters}. */
+@Tag("deep")
 final class PackedProgramIT {
     @Test
     void itsProcessesCanBeToldApartAndStartedAgain() {

@@ -39,7 +39,10 @@ final class ManyWatchesIT {
         WatchCreateRequest request = WatchCreateRequest.newBuilder()
                 .setKey(ByteString.copyFromUtf8("key"))
                 .build();
-        try (TestCluster cluster = Clusters.start(directory, 3, "--max-concurrent-streams=128");
+        try (TestCluster cluster = Clusters.of(3)
+                        .directory(directory)
+                        .setting("max-concurrent-streams", "128")
+                        .start();
                 EtcdClient client = EtcdClient.to(List.of(cluster.endpoints().split(",")))
                         .timeout(Duration.ofSeconds(90))
                         .build();

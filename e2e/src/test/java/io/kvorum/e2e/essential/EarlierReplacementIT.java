@@ -7,15 +7,16 @@ import io.kvorum.api.etcdserverpb.MemberListRequest;
 import io.kvorum.e2e.fixtures.GrpcClient;
 import io.kvorum.e2e.fixtures.PackedDirectory;
 import io.kvorum.e2e.fixtures.Requests;
-import io.kvorum.e2e.fixtures.ServerProcess;
-import io.kvorum.testing.Await;
+import io.kvorum.server.Kvorum;
+import io.kvorum.tck.Await;
+import io.kvorum.testing.FreePorts;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,14 +27,16 @@ final class EarlierReplacementIT {
     /** The samples' membership holds these addresses. */
     private static final String FOUNDERS = "n1=http://127.0.0.1:9111,n2=http://127.0.0.1:9112,n3=http://127.0.0.1:9113";
 
-    private final List<ServerProcess> members = new ArrayList<>();
+    private final List<CompletableFuture<Kvorum>> members = new ArrayList<>();
 
     @TempDir
     Path home;
 
     @AfterEach
     void stop() {
-        members.forEach(ServerProcess::close);
+        members.stream()
+                .filter(start -> !start.cancel(true) && !start.isCompletedExceptionally())
+                .forEach(start -> start.join().close());
     }
 
     @ParameterizedTest
@@ -46,10 +49,9 @@ final class EarlierReplacementIT {
             members.add(start(number));
         }
 
-        for (ServerProcess member : members) {
-            member.awaitServing();
-            try (GrpcClient client = new GrpcClient(member.endpoint())) {
-                Await.until(member::log, () -> hasThreeVoters(client));
+        for (CompletableFuture<Kvorum> member : members) {
+            try (GrpcClient client = new GrpcClient(Await.result(member).clientEndpoint())) {
+                Await.until(() -> hasThreeVoters(client), 90, "three voters");
                 assertThat(client.kv()
                                 .range(Requests.range("key", "kez").build())
                                 .getKvsList())
@@ -68,21 +70,17 @@ final class EarlierReplacementIT {
         return listed.size() == 3 && listed.stream().noneMatch(Member::getIsLearner);
     }
 
-    private ServerProcess start(int number) throws IOException {
-        String clientUrl = "http://127.0.0.1:" + ServerProcess.freePort();
+    private CompletableFuture<Kvorum> start(int number) {
         String peerUrl = "http://127.0.0.1:911" + number;
-        return ServerProcess.in(Files.createDirectory(home.resolve("process-" + number)))
-                .run(List.of(
-                        "--name=n" + number,
-                        "--data-dir=" + home.resolve("n" + number),
-                        "--listen-client-urls=" + clientUrl,
-                        "--advertise-client-urls=" + clientUrl,
-                        "--listen-peer-urls=" + peerUrl,
-                        "--initial-advertise-peer-urls=" + peerUrl,
-                        "--initial-cluster=" + FOUNDERS,
-                        "--auto-rejoin",
-                        "--promotion-delay=200ms",
-                        "--warm-up=0s",
-                        "--prepare-after=0s"));
+        return Kvorum.embedded()
+                .dataDirectory(home.resolve("n" + number))
+                .port(FreePorts.next())
+                .setting("name", "n" + number)
+                .setting("listen-peer-urls", peerUrl)
+                .setting("initial-advertise-peer-urls", peerUrl)
+                .setting("initial-cluster", FOUNDERS)
+                .setting("auto-rejoin", "true")
+                .setting("promotion-delay", "200ms")
+                .startAsync();
     }
 }

@@ -42,7 +42,7 @@ final class HeapIT {
     void whatWritesLeaveInTheOldGenerationIsCollectedLongBeforeTheHeapIsFull() throws Exception {
         PackagedServer.require();
         Path collections = directory.resolve("collections.log");
-        try (ServerProcess server = ServerProcess.packagedIn(PACKAGED, directory)
+        try (ServerProcess server = ServerProcess.asShippedIn(PACKAGED, directory)
                         .variable("JAVA_HOME", System.getProperty("java.home"))
                         .variable("KVORUM_JAVA_OPTS", "-Xmx2g -XX:TieredStopAtLevel=1 -Xlog:gc:file=" + collections)
                         .variable("KVORUM_WARM_UP", "0s")
@@ -62,7 +62,7 @@ final class HeapIT {
         Path collections = directory.resolve("collections.log");
         String own = "http://127.0.0.1:" + ServerProcess.freePort();
         String absent = "http://127.0.0.1:" + ServerProcess.freePort();
-        try (ServerProcess server = ServerProcess.packagedIn(PACKAGED, directory)
+        try (ServerProcess server = ServerProcess.asShippedIn(PACKAGED, directory)
                 .variable("JAVA_HOME", System.getProperty("java.home"))
                 .variable("KVORUM_JAVA_OPTS", "-Xlog:gc:file=" + collections)
                 .run(List.of(

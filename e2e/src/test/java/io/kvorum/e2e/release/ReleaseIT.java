@@ -64,7 +64,7 @@ final class ReleaseIT {
         shell().succeed("(cd '" + release + "' && sha256sum --check --quiet SHA256SUMS)");
         shell().succeed("tar xf '" + release.resolve("kvorum-" + VERSION + ".tar.gz") + "'");
 
-        try (ServerProcess server = ServerProcess.packagedIn(directory.resolve("kvorum-" + VERSION), directory)) {
+        try (ServerProcess server = ServerProcess.asShippedIn(directory.resolve("kvorum-" + VERSION), directory)) {
             server.start();
             shell().succeed("kvorum-" + VERSION + "/bin/kvorumctl --command-timeout=60s --endpoints="
                     + server.endpoint() + " put key value");

@@ -58,7 +58,7 @@ final class LauncherIT {
             """.formatted(JAVA_HOME, PACKAGED.resolve("bin/kvorum")));
         assertThat(script.toFile().setExecutable(true)).isTrue();
         try (ServerProcess server =
-                ServerProcess.packagedIn(directory, directory).start()) {
+                ServerProcess.asShippedIn(directory, directory).start()) {
             assertThat(server.log()).contains("data-dir=d\u00e4t").contains("name=m\u00fcnchen");
             try (GrpcClient client = new GrpcClient(server.endpoint())) {
                 assertThat(client.cluster()
@@ -79,7 +79,7 @@ final class LauncherIT {
             JAVA_HOME='%s' exec '%s' "$@"
             """.formatted(JAVA_HOME, PACKAGED.resolve("bin/kvorum")));
         assertThat(script.toFile().setExecutable(true)).isTrue();
-        try (ServerProcess server = ServerProcess.packagedIn(directory, directory)) {
+        try (ServerProcess server = ServerProcess.asShippedIn(directory, directory)) {
             assertThat(server.run(List.of()).exitStatus()).isEqualTo(1);
             assertThat(server.log()).contains("file descriptor limit of etcd process is too low; please set higher");
         }
@@ -176,7 +176,7 @@ final class LauncherIT {
         Files.createSymbolicLink(moved.resolve("lib"), PACKAGED.resolve("lib"));
 
         assertThat(flags(ServerProcess.in(directory))).contains(PREPARED);
-        assertThat(flags(ServerProcess.packagedIn(moved, directory).variable("JAVA_HOME", JAVA_HOME)))
+        assertThat(flags(ServerProcess.asShippedIn(moved, directory).variable("JAVA_HOME", JAVA_HOME)))
                 .doesNotContain(PREPARED);
     }
 
@@ -241,7 +241,7 @@ final class LauncherIT {
         Path old = Files.createDirectory(home.resolve("lib/prepared")).resolve("1234.jar");
         Files.createFile(old);
         Path otherJava = otherJavas(home);
-        try (ServerProcess server = ServerProcess.packagedIn(home, directory, "--prepare-after=1ms")) {
+        try (ServerProcess server = ServerProcess.asShippedIn(home, directory, "--prepare-after=1ms")) {
             server.variable("JAVA_HOME", JAVA_HOME)
                     .variable("KVORUM_JAVA_OPTS", "-Xmx1g -XX:TieredStopAtLevel=1")
                     .variable("KVORUM_WARM_UP", "0s")
@@ -249,7 +249,7 @@ final class LauncherIT {
             Await.until(PREPARATION_LIMIT, server::log, () -> server.log().contains("prepared fast startup"));
             assertThat(server.log()).contains("preparing fast startup in the background");
         }
-        assertThat(flags(ServerProcess.packagedIn(home, directory).variable("JAVA_HOME", JAVA_HOME)))
+        assertThat(flags(ServerProcess.asShippedIn(home, directory).variable("JAVA_HOME", JAVA_HOME)))
                 .contains(home + PREPARED);
         assertThat(old).doesNotExist();
         assertThat(otherJava).exists();
@@ -259,7 +259,7 @@ final class LauncherIT {
             Files.setLastModifiedTime(
                     jars.iterator().next(), FileTime.from(Instant.now().plusSeconds(2)));
         }
-        assertThat(flags(ServerProcess.packagedIn(home, directory).variable("JAVA_HOME", JAVA_HOME)))
+        assertThat(flags(ServerProcess.asShippedIn(home, directory).variable("JAVA_HOME", JAVA_HOME)))
                 .doesNotContain(PREPARED);
     }
 

@@ -56,7 +56,7 @@ final class ServerProcessIT {
             print "ended by signal ", $? & 127, ", status ", $? >> 8, "\n";
             """.formatted(PACKAGED.resolve("bin/kvorum")));
         assertThat(supervisor.toFile().setExecutable(true)).isTrue();
-        try (ServerProcess server = ServerProcess.packagedIn(directory, directory)
+        try (ServerProcess server = ServerProcess.asShippedIn(directory, directory)
                 .variable("JAVA_HOME", System.getProperty("java.home"))
                 .variable("INVOCATION_ID", "0123456789abcdef0123456789abcdef")
                 .start()) {

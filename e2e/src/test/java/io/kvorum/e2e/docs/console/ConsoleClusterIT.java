@@ -15,7 +15,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** An operator at the consoles of a cluster, whose members are processes. */
+/** An operator at the consoles of a cluster. */
 final class ConsoleClusterIT {
     @TempDir
     static Path directory;
@@ -27,7 +27,7 @@ final class ConsoleClusterIT {
     static void start() {
         browser = Browser.start(directory);
         // The tests expect the leader to stay while the browser competes with the members for the CPU.
-        cluster = Clusters.of(3).processes().start();
+        cluster = Clusters.of(3).start();
     }
 
     @AfterAll

@@ -174,13 +174,13 @@ final class LocalLock implements VolumeLock {
         return text.matches("[0-9]{1,18}") && Long.parseLong(text) != own ? Long.parseLong(text) : 0;
     }
 
-    /** Pads the ID with blanks, which its readers ignore. The length counts down, because a file can shrink on a full disk. */
+    /** Pads the ID with line feeds, which a shell's {@code $(cat FILE)} drops. The length counts down, because a file can shrink on a full disk. */
     private static void writeProcessId(FileChannel channel, long process) throws IOException {
         long before = channel.size();
         int length = before > LENGTH_MIN && before <= LENGTH_MAX ? (int) before - 1 : LENGTH_MAX;
         String line = process + "\n";
         try {
-            channel.write(StandardCharsets.US_ASCII.encode(line + " ".repeat(length - line.length())), 0);
+            channel.write(StandardCharsets.US_ASCII.encode(line + "\n".repeat(length - line.length())), 0);
         } catch (IOException failure) {
             // A member must start on a full disk.
             if (!VolumeFullException.isReportedBy(failure)) {

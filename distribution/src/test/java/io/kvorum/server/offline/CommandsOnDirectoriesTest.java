@@ -224,6 +224,21 @@ final class CommandsOnDirectoriesTest {
         assertThat(again.out()).endsWith(" at revision 8\n");
     }
 
+    /** In a container with a read-only root, the launcher creates the hidden directory. */
+    @ParameterizedTest
+    @ValueSource(strings = {"salvage damaged", "migrate damaged --storage=mapdb"})
+    void aNewVolumeCountsAsEmpty(String command) throws IOException {
+        copy();
+        Path hidden = Files.createDirectories(directory.resolve("volume/.tmp-0"));
+        Files.createDirectory(directory.resolve("volume/lost+found"));
+
+        CommandRun run = CommandRun.utl(directory, command + " -o volume");
+
+        assertThat(run.status()).as(run.error()).isZero();
+        assertThat(directory.resolve("volume/member")).isDirectory();
+        assertThat(hidden).isDirectory();
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"salvage damaged", "migrate damaged", "migrate damaged --storage=mapdb"})
     void whatCannotBeIsRefusedAndNothingIsMade(String command) throws IOException {

@@ -6,12 +6,8 @@ import io.kvorum.cli.Flag;
 import io.kvorum.cli.Invocation;
 import io.kvorum.spi.volume.Volume;
 import io.kvorum.utl.member.DataPaths;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * The member that a restore creates, as etcdutl's flags describe it.
@@ -53,21 +49,11 @@ public record RestoreDestination(String directory, List<String> settings) {
     }
 
     private static void requireNew(String directory, String log, Invocation invocation) {
-        if (Volume.local().exists(invocation.file(directory)) && !isEmpty(invocation.file(directory))) {
+        if (Volume.local().exists(invocation.file(directory)) && !DataPaths.isEmpty(invocation.file(directory))) {
             throw new Failure(Failure.ERROR, "data-dir \"" + directory + "\" not empty or could not be read");
         }
         if (!log.isEmpty() && Volume.local().exists(DataPaths.of(invocation, log))) {
             throw new Failure(Failure.ERROR, "wal-dir \"" + log + "\" exists");
-        }
-    }
-
-    /** Ignores {@code lost+found} and hidden files, which a mounted volume may contain. */
-    private static boolean isEmpty(Path directory) {
-        try (Stream<Path> files = Files.list(directory)) {
-            return files.map(file -> file.getFileName().toString())
-                    .allMatch(name -> name.equals("lost+found") || name.startsWith("."));
-        } catch (IOException unreadable) {
-            return false;
         }
     }
 

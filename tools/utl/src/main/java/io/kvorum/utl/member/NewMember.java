@@ -5,7 +5,6 @@ import io.kvorum.cli.Flag;
 import io.kvorum.cli.Invocation;
 import io.kvorum.spi.ComponentException;
 import io.kvorum.spi.volume.Volume;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -51,7 +50,7 @@ public record NewMember(Path directory, List<String> settings, boolean isNewClus
         if (Files.isRegularFile(directory)) {
             throw new ComponentException(directory + " is a file; choose a new directory");
         }
-        if (Volume.local().exists(directory) && !isEmpty(directory)) {
+        if (Volume.local().exists(directory) && !DataPaths.isEmpty(directory)) {
             throw new ComponentException(directory + " is not empty; choose a new directory");
         }
         List<String> settings = new ArrayList<>();
@@ -65,13 +64,5 @@ public record NewMember(Path directory, List<String> settings, boolean isNewClus
             }
         }
         return new NewMember(directory, List.copyOf(settings), isNewCluster);
-    }
-
-    private static boolean isEmpty(Path directory) {
-        try (Stream<Path> files = Files.list(directory)) {
-            return files.findAny().isEmpty();
-        } catch (IOException noDirectory) {
-            return false;
-        }
     }
 }

@@ -28,10 +28,7 @@ public final class OpenFileLimit {
     public static OptionalLong limitOfProcess() {
         // Loading the bean takes a hundredth of the startup time, so it is only the fallback.
         OptionalLong limit = limitIn(Path.of("/proc/self/limits"));
-        return limit.isEmpty()
-                        && ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean system
-                ? OptionalLong.of(system.getMaxFileDescriptorCount())
-                : limit;
+        return limit.isEmpty() ? fromBean(true) : limit;
     }
 
     /** The soft limit in Linux's format; empty if the file or the number is missing. */
@@ -65,12 +62,17 @@ public final class OpenFileLimit {
 
     /** Counts the open files of this process, in time proportional to their number; empty if the system does not report it. */
     public static OptionalLong countOpenFiles() {
+        return fromBean(false);
+    }
+
+    private static OptionalLong fromBean(boolean isLimit) {
         try {
             return ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean system
-                    ? OptionalLong.of(system.getOpenFileDescriptorCount())
+                    ? OptionalLong.of(
+                            isLimit ? system.getMaxFileDescriptorCount() : system.getOpenFileDescriptorCount())
                     : OptionalLong.empty();
-        } catch (InternalError unreadable) {
-            // On Linux, the JDK throws this if it cannot list /proc/self/fd, for example because no descriptor is left.
+        } catch (RuntimeException | LinkageError | InternalError unreadable) {
+            // The runtime misreads its control groups (JDK-8287073), lacks jdk.management, or has no descriptor left.
             return OptionalLong.empty();
         }
     }

@@ -13,12 +13,17 @@ public final class MemoryFloor {
 
     private MemoryFloor() {}
 
-    /** Loads the JVM's management beans, which is slow. */
+    /** Loads the JVM's management beans, which is slow. Does nothing if they fail. */
     public static void warnIfBelow() {
-        long total = ManagementFactory.getOperatingSystemMXBean() instanceof OperatingSystemMXBean system
-                ? system.getTotalMemorySize()
-                : 0;
-        warning(declaredBytes().orElse(total)).ifPresent(LoggerFactory.getLogger(MemoryFloor.class)::warn);
+        try {
+            long total = ManagementFactory.getOperatingSystemMXBean() instanceof OperatingSystemMXBean system
+                    ? system.getTotalMemorySize()
+                    : 0;
+            warning(declaredBytes().orElse(total)).ifPresent(LoggerFactory.getLogger(MemoryFloor.class)::warn);
+        } catch (RuntimeException | LinkageError | InternalError unknown) {
+            // The runtime lacks jdk.management, or misreads its control groups (JDK-8287073).
+            LoggerFactory.getLogger(MemoryFloor.class).debug("cannot determine the size of the memory", unknown);
+        }
     }
 
     /** An operator sets {@code -XX:MaxRAM} where the JVM cannot detect the container's limit. */

@@ -1,7 +1,7 @@
 package io.kvorum.transport.http.page;
 
-import com.sun.management.UnixOperatingSystemMXBean;
 import io.kvorum.api.NodeHealth;
+import io.kvorum.formats.OpenFileLimit;
 import io.kvorum.transport.http.exchange.HttpAnswer;
 import io.kvorum.transport.http.exchange.HttpHandler;
 import io.kvorum.transport.http.exchange.HttpStatus;
@@ -46,9 +46,7 @@ public final class Pages {
             long collections = ManagementFactory.getGarbageCollectorMXBeans().stream()
                     .mapToLong(GarbageCollectorMXBean::getCollectionCount)
                     .sum();
-            long files = ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean system
-                    ? system.getMaxFileDescriptorCount()
-                    : 0;
+            long files = OpenFileLimit.limitOfProcess().orElse(0);
             exchange.answer(HttpAnswer.json(
                     HttpStatus.OK,
                     String.format(

@@ -93,7 +93,8 @@ public final class ImageVolumes {
                     + "; to use that, pass " + flags);
         }
         dataIn(volumes, ImageVolumes::isClosed)
-                .filter(other -> !hasData(chosen) && !other.equals(chosen) && !other.endsWith("lost+found"))
+                .filter(other -> !hasData(chosen) && !other.equals(chosen))
+                .filter(other -> !String.valueOf(other.getFileName()).matches("lost\\+found|\\..*"))
                 .forEach(other -> warnings.accept("starting without data in " + chosen + ", although " + other
                         + " may have a member's data; this user is not permitted to read it"));
         warnIfTemporary(chosen, warnings);

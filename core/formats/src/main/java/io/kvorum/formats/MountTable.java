@@ -8,13 +8,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** The mounts of a container other than its root, from Linux's {@code mountinfo}. */
 record MountTable(List<Mount> mounts) {
     private static final Pattern ESCAPE = Pattern.compile("\\\\([0-7]{3})");
 
     /** Docker, Podman, containerd and CRI-O name the directory of an anonymous volume with 64 hexadecimal digits. */
-    private static final Pattern ANONYMOUS = Pattern.compile(".*/(volumes(/[^/]+)?|mounts)/[0-9a-f]{64}(/_data)?");
+    private static final Pattern ANONYMOUS = Pattern.compile("(?s).*/(volumes(/[^/]+)?|mounts)/[0-9a-f]{64}(/_data)?");
 
     /** @param source the mounted directory, within its file system */
     record Mount(String source, String target, String fileSystem) {
@@ -38,9 +39,10 @@ record MountTable(List<Mount> mounts) {
     }
 
     static MountTable parse(String mountInfo) {
-        return new MountTable(mountInfo
-                .lines()
+        // Linux does not escape a carriage return in a path.
+        return new MountTable(Stream.of(mountInfo.split("\n"))
                 .map(line -> List.of(line.split(" ")))
+                .filter(fields -> fields.indexOf("-") > 4 && fields.indexOf("-") < fields.size() - 1)
                 .map(fields -> new Mount(fields.get(3), unescape(fields.get(4)), fields.get(fields.indexOf("-") + 1)))
                 .filter(mount -> !mount.target().equals("/"))
                 .toList());

@@ -14,8 +14,9 @@ import java.util.stream.Stream;
 record MountTable(List<Mount> mounts) {
     private static final Pattern ESCAPE = Pattern.compile("\\\\([0-7]{3})");
 
-    /** Docker, Podman, containerd and CRI-O name the directory of an anonymous volume with 64 hexadecimal digits. */
-    private static final Pattern ANONYMOUS = Pattern.compile("(?s).*/(volumes(/[^/]+)?|mounts)/[0-9a-f]{64}(/_data)?");
+    /** Docker, Podman, containerd and CRI-O name an anonymous volume with 64 hexadecimal digits. Its parent may be the file system's root. */
+    private static final Pattern ANONYMOUS =
+            Pattern.compile("(?s).*/((volumes(/[^/]+)?|mounts)/[0-9a-f]{64}|[0-9a-f]{64}/_data)");
 
     /** @param source the mounted directory, within its file system */
     record Mount(String source, String target, String fileSystem) {

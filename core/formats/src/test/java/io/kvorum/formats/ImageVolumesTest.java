@@ -34,6 +34,7 @@ final class ImageVolumesTest {
     Path directory;
 
     private Path root;
+    private String dockerVolumes = "/var/lib/docker/volumes/";
     private final List<String> warnings = new ArrayList<>();
 
     @BeforeEach
@@ -71,9 +72,9 @@ final class ImageVolumesTest {
 
     private ImageVolumes container(String workingDirectory, String mounts) throws IOException {
         StringBuilder table = new StringBuilder("1 0 0:50 / / rw - overlay overlay rw\n")
-                .append(mount("/var/lib/docker/volumes/" + ID + "/_data", "K", "ext4"));
+                .append(mount(dockerVolumes + ID + "/_data", "K", "ext4"));
         for (String target : words(mounts).toList()) {
-            table.append(mount("/var/lib/docker/volumes/named/_data", target, "ext4"));
+            table.append(mount(dockerVolumes + "named/_data", target, "ext4"));
         }
         return new ImageVolumes(root, path(workingDirectory), MountTable.parse(table.toString()));
     }
@@ -105,6 +106,8 @@ final class ImageVolumesTest {
             none      | -        | E K     | E/n.etcd
             kvorum    | -        | E K     | E/n.etcd
             etcd      | -        | D       | D/n.etcd
+            none      | -        | D       | D/n.etcd
+            flags     | r        | D       | D/r
             etcd      | -        | K/data  | K/data
             flags     | -        | E/n.etcd | E/n.etcd
             none      | r        | E       | E/r
@@ -208,9 +211,11 @@ final class ImageVolumesTest {
 
     @Test
     void aDirectoryThatCannotBeReadIsNotTakenForAnEmptyOne() throws IOException {
-        createData("K/data K/lost+found");
-        List<File> closed =
-                List.of(path("K/data").toFile(), path("K/lost+found").toFile());
+        createData("K/data K/lost+found K/.tmp-0");
+        List<File> closed = List.of(
+                path("K/data").toFile(),
+                path("K/lost+found").toFile(),
+                path("K/.tmp-0").toFile());
         closed.forEach(file -> file.setExecutable(false, false));
         try {
             assumeFalse(Files.isExecutable(path("K/data")), "root can enter every directory");
@@ -264,6 +269,11 @@ final class ImageVolumesTest {
         "/home/a/.local/share/containers/storage/volumes/ID/_data, ext4, true",
         "/var/lib/containerd/io.containerd.grpc.v1.cri/containers/ID/volumes/ID, xfs, true",
         "/var/lib/nerdctl/1935db59/volumes/default/ID/_data, ext4, true",
+        "/ID/_data, ext4, true",
+        "/default/ID/_data, ext4, true",
+        "/@docker-volumes/ID/_data, btrfs, true",
+        "/named/_data, ext4, false",
+        "/ID, ext4, false",
         "/, tmpfs, true",
         "/, ext4, false",
         "/srv/ID, ext4, false",
@@ -276,6 +286,34 @@ final class ImageVolumesTest {
         new ImageVolumes(root, path("K"), mounts).warnIfTemporary(path("K/data"), warnings::add);
 
         assertThat(warnings).hasSize(isTemporary ? 1 : 0);
+    }
+
+    /** The last column is what the image of 287c41d5 has created, which took the anonymous volume for the user's. */
+    @ParameterizedTest
+    @CsvSource({"none, -, D, D/n.etcd, K/data", "etcd, -, D, D/n.etcd, K/n.etcd", "kvorum, r, E, E/r, K/r"})
+    void dockersVolumesMayBeAFileSystemOfTheirOwn(
+            String command, String setting, String mounts, String created, String existing) throws IOException {
+        dockerVolumes = "/";
+        assertThat(start(command, setting, mounts)).isEqualTo(path(created));
+        assertThat(warnings).isEmpty();
+
+        createData(existing);
+        assertThat(start(command, setting, mounts)).isEqualTo(path(existing));
+        assertThat(warnings).singleElement().asString().contains(path(existing) + " will not outlive the container");
+    }
+
+    /** Linux escapes only blanks, tabs, line feeds and backslashes. */
+    @Test
+    void oddLinesInTheMountTableHideNoVolume() throws IOException {
+        MountTable mounts = MountTable.parse(mount("/a\rb/volumes/" + ID + "/_data", "K", "ext4")
+                + "\n3 1 8:1\n"
+                + mount("/c\rd", "W/e\rf", "ext4"));
+        ImageVolumes volumes = new ImageVolumes(root, path("K"), mounts);
+
+        volumes.warnIfTemporary(path("W/e\rf"), warnings::add);
+        assertThat(warnings).isEmpty();
+        volumes.warnIfTemporary(path("K/data"), warnings::add);
+        assertThat(warnings).hasSize(1);
     }
 
     @ParameterizedTest

@@ -12,9 +12,9 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Decides where the server and the tools keep data in the container image. An absolute path is used as it is. A relative path, such as
- * the default {@code NAME.etcd}, can mean any of the image's volumes: existing data wins, and new data goes to a volume that the user
- * has mounted.
+ * Decides where the server and the tools keep data in the container image. A relative path, such as the default
+ * {@code NAME.etcd}, can mean any of the image's volumes: existing data wins, and new data goes to a volume that the user has mounted.
+ * An absolute path is used as it is, except with {@link Start#WITHOUT_ARGUMENTS}.
  *
  * <p>If several places have data, the order of the candidates decides. It must stay that of earlier images, or a member would return to
  * stale data.
@@ -126,6 +126,17 @@ public final class ImageVolumes {
                 .orElseGet(() -> newDefault(name + SUFFIX, Start.OTHER));
     }
 
+    /** Warns before a restore into its {@link #restoreDirectory} if a restart may serve other data. */
+    public void warnOfOtherData(Path restored, Consumer<String> warnings) {
+        List<String> others = dataIn(volumes).map(Path::toString).toList();
+        if (!others.isEmpty() && !hasData(restored)) {
+            warnings.accept("restoring into " + restored + ", but a member may still start on the data in "
+                    + String.join(" or ", others) + "; to use the restored data, start it with --data-dir=" + restored
+                    + ", --listen-client-urls and --advertise-client-urls, or stop it and replace its directory"
+                    + " \"member\" with " + restored.resolve("member"));
+        }
+    }
+
     /** Returns the absolute place of a write-ahead log, or of a tool's argument. Anything that exists counts as data. */
     public Path resolve(String path) {
         List<Path> places = places(path);
@@ -134,9 +145,23 @@ public final class ImageVolumes {
 
     /** Warns if an absolute directory is in the container's own layer, in an anonymous volume or in the container's memory. */
     public void warnIfTemporary(Path directory, Consumer<String> warnings) {
-        if (mountOf(directory).filter(Mount::outlivesContainer).isEmpty()) {
+        if (isTemporary(directory)) {
             warnings.accept("the data in " + directory + " will not outlive the container; mount a named volume there");
         }
+    }
+
+    /** Like {@link #warnIfTemporary}, for a file that a tool has written. Does nothing outside the image. */
+    public static void warnIfFileIsTemporary(Path file, Consumer<String> warnings) {
+        Path absolute = file.toAbsolutePath();
+        if (ofThisProcess(Path.of(""))
+                .filter(image -> image.isTemporary(absolute))
+                .isPresent()) {
+            warnings.accept(absolute + " will not outlive the container; copy it out, or save it in a mounted volume");
+        }
+    }
+
+    private boolean isTemporary(Path path) {
+        return mountOf(path).filter(Mount::outlivesContainer).isEmpty();
     }
 
     /** A working directory that the user has chosen is as explicit as an absolute path. */

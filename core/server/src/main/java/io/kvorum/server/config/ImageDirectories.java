@@ -10,6 +10,7 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
+import org.slf4j.LoggerFactory;
 
 /** In the container image, replaces the settings for the member's directories with the absolute paths that {@link ImageVolumes} chooses. */
 public final class ImageDirectories {
@@ -56,8 +57,12 @@ public final class ImageDirectories {
                 NAME, new Given(NAME, MemberSettings.NAME.defaultValue().orElseThrow(), ORIGIN));
         Given data = given.getOrDefault(DATA, new Given(DATA, "", ORIGIN));
         Path directory;
-        if (isRestore) {
-            directory = data.text().isEmpty() ? volumes.restoreDirectory(name.text()) : volumes.resolve(data.text());
+        if (isRestore && data.text().isEmpty()) {
+            directory = volumes.restoreDirectory(name.text());
+            // A restore does not log the warnings among the findings.
+            volumes.warnOfOtherData(directory, LoggerFactory.getLogger(ImageDirectories.class)::warn);
+        } else if (isRestore) {
+            directory = volumes.resolve(data.text());
         } else {
             directory = volumes.dataDirectory(data.text(), name.text(), start, findings::warn);
         }

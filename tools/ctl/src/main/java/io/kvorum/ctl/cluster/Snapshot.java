@@ -14,6 +14,7 @@ import io.kvorum.ctl.server.Server;
 import io.kvorum.ctl.server.ServerFailure;
 import io.kvorum.ctl.session.ConnectionFlags;
 import io.kvorum.ctl.session.Session;
+import io.kvorum.formats.ImageVolumes;
 import io.kvorum.spi.volume.Volume;
 import io.kvorum.spi.volume.VolumeOutputStream;
 import io.kvorum.spi.volume.Volumes;
@@ -57,6 +58,8 @@ public final class Snapshot implements Action {
             if (!version.isEmpty()) {
                 invocation.out().line("Server version " + version);
             }
+            ImageVolumes.warnIfFileIsTemporary(
+                    invocation.file(name), warning -> invocation.error().line("Warning: " + warning));
         } catch (ServerFailure refused) {
             throw failure(refused.raw());
         }

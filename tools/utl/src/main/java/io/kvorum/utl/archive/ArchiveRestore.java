@@ -12,6 +12,7 @@ import io.kvorum.cli.CommandLine;
 import io.kvorum.cli.Failure;
 import io.kvorum.cli.Flag;
 import io.kvorum.cli.Invocation;
+import io.kvorum.formats.ImageVolumes;
 import io.kvorum.server.offline.MemberIdentity;
 import io.kvorum.spi.ComponentException;
 import io.kvorum.spi.storage.WriteBatch;
@@ -112,6 +113,7 @@ final class ArchiveRestore {
             Files.move(workspace.output(), file); // Unlike a rename, it never replaces a file.
             Volume.local().syncDirectory(parent);
         }
+        ImageVolumes.warnIfFileIsTemporary(file, warning -> invocation.error().line("Warning: " + warning));
         report.add("created " + line.text(SNAPSHOT_FILE));
     }
 

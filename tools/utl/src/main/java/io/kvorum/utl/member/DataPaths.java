@@ -5,6 +5,7 @@ import io.kvorum.formats.ImageVolumes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** Resolves the names of data directories and snapshots. In the container image, the result is where the server would look. */
@@ -20,7 +21,7 @@ public final class DataPaths {
     }
 
     /**
-     * Returns the data directory to create, and warns if it will not outlive the container.
+     * Returns the data directory to create, and warns if it will not outlive the container or may not be used.
      *
      * @param typed empty for the default directory of the member with this name
      * @return absolute in the image, and as typed elsewhere
@@ -31,8 +32,11 @@ public final class DataPaths {
         return ImageVolumes.ofThisProcess(invocation.directory())
                 .map(volumes -> {
                     Path directory = typed.isEmpty() ? volumes.restoreDirectory(memberName) : volumes.resolve(typed);
-                    volumes.warnIfTemporary(
-                            directory, warning -> invocation.error().line("Warning: " + warning));
+                    Consumer<String> warnings = warning -> invocation.error().line("Warning: " + warning);
+                    volumes.warnIfTemporary(directory, warnings);
+                    if (typed.isEmpty()) {
+                        volumes.warnOfOtherData(directory, warnings);
+                    }
                     return directory.toString();
                 })
                 .orElse(name);

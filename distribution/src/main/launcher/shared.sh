@@ -50,9 +50,11 @@ in_container() {
 choose_temporary_directory() {
   _kv_temporary=
   case "$JAVA_TOOL_OPTIONS $JDK_JAVA_OPTIONS" in *java.io.tmpdir*) return ;; esac
+  in_container || return
   for _kv_directory in /tmp /var/lib/kvorum /var/lib/etcd /etcd-data; do
-    if [ -w $_kv_directory ] && ! grep -qs " $_kv_directory [^ ]*noexec" /proc/self/mountinfo; then
-      [ $_kv_directory != /tmp ] && in_container || return
+    # BusyBox's test does not notice a read-only mount, but touch does.
+    if [ -w $_kv_directory ] && touch -c $_kv_directory 2>/dev/null && ! grep -qs " $_kv_directory [^ ]*noexec" /proc/self/mountinfo; then
+      [ $_kv_directory != /tmp ] || return
       _kv_directory=$_kv_directory/.tmp-$(id -u)
       mkdir -p -m 700 "$_kv_directory" || return
       # Unlike /tmp, a volume would collect the libraries that earlier containers have left.

@@ -1,8 +1,8 @@
 package io.kvorum.formats;
 
 import io.kvorum.formats.MountTable.Mount;
-import java.io.File;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -231,12 +231,17 @@ public final class ImageVolumes {
 
     private static Stream<Path> dataIn(List<Path> volumes, Predicate<Path> evidence) {
         return volumes.stream()
-                .flatMap(volume -> {
-                    File[] entries = volume.toFile().listFiles();
-                    Stream<File> children = entries == null ? Stream.empty() : Stream.of(entries);
-                    return Stream.concat(Stream.of(volume), children.sorted().map(File::toPath));
-                })
+                .flatMap(volume -> concat(List.of(volume), entries(volume)).stream())
                 .filter(evidence);
+    }
+
+    /** Unlike a {@code File}, a listed path keeps a name that the locale cannot decode. */
+    private static List<Path> entries(Path volume) {
+        try (Stream<Path> entries = Files.list(volume)) {
+            return entries.sorted().toList();
+        } catch (IOException | UncheckedIOException unreadable) {
+            return List.of();
+        }
     }
 
     /** Whether this process may not look into a directory, as into a data directory that another user has created. */

@@ -70,6 +70,35 @@ final class ImageDataIT {
         assertThat(volume.resolve("default.etcd/member")).isDirectory();
     }
 
+    /** {@code docker exec} starts in the image's working directory, which is an anonymous volume here. */
+    @Test
+    void aBackupOutsideTheUsersVolumeGetsAWarning() throws IOException {
+        container.anonymousVolume().volume(ETCD);
+        container.run().awaitServing();
+
+        assertThat(container.exec("sh", "-c", "cd " + KVORUM + " && etcdctl snapshot save backup.db"))
+                .contains("Warning: " + KVORUM + "/backup.db " + TEMPORARY);
+        assertThat(container.exec("etcdctl", "snapshot", "save", ETCD + "/backup.db"))
+                .doesNotContain("Warning");
+    }
+
+    @Test
+    void aRestoreBesideTheMembersDataSaysHowToStartOnIt() throws IOException {
+        container.run().awaitServing().exec("etcdctl", "put", "state", "saved");
+        container.exec("etcdctl", "snapshot", "save", "backup.db");
+        container.exec("etcdctl", "put", "state", "later");
+        String flag = "--data-dir=" + KVORUM + "/default.etcd";
+
+        assertThat(container.exec("etcdutl", "snapshot", "restore", "backup.db"))
+                .contains("may still start on the data in " + KVORUM + "/data;", flag);
+        container.stop();
+
+        container.run(flag).awaitServing();
+        assertThat(container.exec("etcdctl", "get", "state")).isEqualTo("state\nsaved\n");
+        assertThat(container.exec("kvorum", "restore", "backup.db", "--name=other"))
+                .contains("--data-dir=" + KVORUM + "/other.etcd");
+    }
+
     @Test
     void etcdsDataIsNotIgnored() throws IOException {
         Path data = useSampleFile().resolve("default.etcd");
@@ -99,10 +128,8 @@ final class ImageDataIT {
 
         Path volume = container.volume(ETCD);
         Files.move(container.host(KVORUM).resolve("backup.db"), volume.resolve("backup.db"));
-        container
-                .anonymousVolume()
-                .run("etcdutl", "snapshot", "restore", ETCD + "/backup.db")
-                .output();
+        container.anonymousVolume().run("etcdutl", "snapshot", "restore", ETCD + "/backup.db");
+        assertThat(container.output()).doesNotContain("Warning");
         container
                 .anonymousVolume()
                 .run("etcdutl", "defrag", "--data-dir=default.etcd")
@@ -122,6 +149,15 @@ final class ImageDataIT {
         container.anonymousVolume().run().awaitServing();
 
         assertThat(container.log()).containsOnlyOnce(KVORUM + "/data " + TEMPORARY);
+    }
+
+    /** Some base images have no UTF-8 locale, so Java cannot decode this name. */
+    @Test
+    void aFileNameInAVolumeCannotStopTheStart() throws IOException {
+        container.volume("/usr/lib/locale");
+        container.run("sh", "-c", "mkdir \"$(printf 'caf\\303\\251')\"").output();
+
+        assertThat(container.run("--print-config").output()).contains("data-dir: " + KVORUM + "/default.etcd");
     }
 
     /** Earlier images used these directories with the same commands. */

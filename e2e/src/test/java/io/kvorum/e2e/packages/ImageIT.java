@@ -3,6 +3,7 @@ package io.kvorum.e2e.packages;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kvorum.e2e.fixtures.PackagedServer;
+import io.kvorum.e2e.fixtures.Programs;
 import io.kvorum.e2e.fixtures.Tree;
 import io.kvorum.testing.Await;
 import io.kvorum.testing.ChildProcess;
@@ -249,7 +250,47 @@ final class ImageIT {
 
         assertThat(member.log())
                 .containsOnlyOnce("cannot load the native library for epoll")
-                .containsOnlyOnce("cannot load the native library for TLS");
+                .containsOnlyOnce("cannot load the native library for TLS")
+                .containsPattern("for epoll.*Read-only file system.*the temporary directory /tmp must be writable")
+                .containsPattern("for TLS.*Read-only file system.*the temporary directory /tmp must be writable");
+    }
+
+    /** Netty's libraries need {@code librt}, and the JVM does not. */
+    @Test
+    void theTemporaryDirectoryIsNotBlamedForAMissingSystemLibrary() throws IOException {
+        Container member = container()
+                .mount(Files.createFile(directory.resolve("empty")), "/usr/lib/x86_64-linux-gnu/librt.so.1")
+                .run()
+                .awaitServing();
+
+        assertThat(member.log()).containsPattern("for epoll.*librt").doesNotContain("temporary directory");
+    }
+
+    /** BusyBox is Alpine's shell. Its {@code test -w} looks only at the mode. */
+    @Test
+    void busyBoxDoesNotTakeAReadOnlyDirectoryForWritable() throws IOException {
+        Container command = container().variables("KVORUM_JAVA_OPTS=-XshowSettings:properties -version");
+        command.mount(Programs.require("busybox"), "/usr/bin/dash");
+
+        assertThat(command.run().output()).contains("java.io.tmpdir = /var/lib/kvorum/.tmp-1000680000\n");
+
+        Files.setPosixFilePermissions(command.volume("/tmp"), PosixFilePermissions.fromString("rwxrwxrwx"));
+        assertThat(command.run().output()).contains("java.io.tmpdir = /tmp\n");
+    }
+
+    /** The dynamic loader stands in for QEMU: it is the executable of both the launcher and the JVM. */
+    @Test
+    void sigtermStopsTheMemberInOrderUnderAnEmulator() throws IOException {
+        String emulator = "/lib64/ld-linux-x86-64.so.2";
+        Container member = container().variables("JAVA_HOME=/emulated");
+        Path java = Files.writeString(
+                Files.createDirectory(member.volume("/emulated").resolve("bin")).resolve("java"),
+                "#!/bin/sh\nexec " + emulator + " " + image.javaHome() + "/bin/java \"$@\"\n");
+        assertThat(java.toFile().setExecutable(true, false)).isTrue();
+
+        member.start(List.of(emulator, "/bin/sh", SERVER)).awaitServing().stop();
+
+        assertThat(member.log()).contains("closed the member");
     }
 
     /** With this option, the JVM creates a file before it installs its signal handlers, and waits until that is deleted. */

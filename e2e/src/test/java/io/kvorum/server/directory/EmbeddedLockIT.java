@@ -92,6 +92,17 @@ final class EmbeddedLockIT {
     }
 
     @Test
+    void aScriptCanUseTheLockFileAsAPidFile() throws Exception {
+        Path file = root.resolve("lock");
+        try (Closeable unused = Volume.local().lock(file, false)) {
+            Process script = new ProcessBuilder("sh", "-c", "printf '<%s>' \"$(cat \"$0\")\"", file.toString()).start();
+
+            assertThat(script.getInputStream())
+                    .hasContent("<" + ProcessHandle.current().pid() + ">");
+        }
+    }
+
+    @Test
     void aCopyOfAHeldLockFileLocksNothing() throws IOException {
         try (Closeable unused = Volume.local().lock(root.resolve("lock"), false)) {
             Path copy = Files.copy(root.resolve("lock"), root.resolve("copy"));

@@ -2,7 +2,11 @@ package io.kvorum.utl.member;
 
 import io.kvorum.cli.Invocation;
 import io.kvorum.formats.ImageVolumes;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** Resolves the names of data directories and snapshots. In the container image, the result is where the server would look. */
 public final class DataPaths {
@@ -17,7 +21,7 @@ public final class DataPaths {
     }
 
     /**
-     * Returns the data directory to create, and warns if it will not outlive the container.
+     * Returns the data directory to create, and warns if it will not outlive the container or may not be used.
      *
      * @param typed empty for the default directory of the member with this name
      * @return absolute in the image, and as typed elsewhere
@@ -28,10 +32,23 @@ public final class DataPaths {
         return ImageVolumes.ofThisProcess(invocation.directory())
                 .map(volumes -> {
                     Path directory = typed.isEmpty() ? volumes.restoreDirectory(memberName) : volumes.resolve(typed);
-                    volumes.warnIfTemporary(
-                            directory, warning -> invocation.error().line("Warning: " + warning));
+                    Consumer<String> warnings = warning -> invocation.error().line("Warning: " + warning);
+                    volumes.warnIfTemporary(directory, warnings);
+                    if (typed.isEmpty()) {
+                        volumes.warnOfOtherData(directory, warnings);
+                    }
                     return directory.toString();
                 })
                 .orElse(name);
+    }
+
+    /** Ignores {@code lost+found} and hidden files, such as the launcher's temporary directory, which a new volume may contain. */
+    public static boolean isEmpty(Path directory) {
+        try (Stream<Path> files = Files.list(directory)) {
+            return files.map(file -> file.getFileName().toString())
+                    .allMatch(name -> name.equals("lost+found") || name.startsWith("."));
+        } catch (IOException unreadable) {
+            return false;
+        }
     }
 }

@@ -12,6 +12,7 @@ import io.kvorum.e2e.fixtures.Shell;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.zip.ZipFile;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -27,12 +28,16 @@ final class ReleaseIT {
     private static final int BUILD_SECONDS = 1_800;
 
     /**
-     * The short form packages the classes that this build has compiled. Without its indexes, Javadoc still reads and documents every
-     * module, but writes far fewer pages.
+     * The short form packages the classes that this build has compiled. Javadoc runs only for the {@link #DOCUMENTED} modules, which get
+     * the folder that the options name; the others get a placeholder. The linter's doclint and the long form check those.
      */
     private static final boolean SHORT = Boolean.getBoolean("kvorum.release.short");
 
-    private static final String SHORT_OPTIONS = "-Dmaven.main.skip=true -Duse=false -Dnoindex=true -Dnotree=true";
+    private static final String SHORT_OPTIONS =
+            "-Dmaven.main.skip=true -Dsourcepath=src/documented -Duse=false -Dnoindex=true -Dnotree=true";
+
+    /** The interfaces, the server with all its dependencies, and the module that needs Javadoc's legacy mode. */
+    private static final List<String> DOCUMENTED = List.of("spi", "distribution", "consensus-ratis");
 
     @TempDir
     static Path directory;
@@ -47,11 +52,21 @@ final class ReleaseIT {
         // The script builds the last commit, which the tree under test may not have.
         shell().variable("TREE", Page.ROOT.toAbsolutePath().toString())
                 .variable("OPTIONS", SHORT ? SHORT_OPTIONS : "")
+                .variable("DOCUMENTED", String.join(" ", DOCUMENTED))
                 .timeoutSeconds(BUILD_SECONDS)
                 .succeed("""
                     git init --quiet clone
                     git --git-dir=clone/.git --work-tree="$TREE" add --all
-                    [ -z "$OPTIONS" ] || git --git-dir=clone/.git --work-tree="$TREE" add --force ':(glob)**/target/classes/**/*.class'
+                    if [ -n "$OPTIONS" ]; then
+                      git --git-dir=clone/.git --work-tree="$TREE" add --force ':(glob)**/target/classes/**/*.class'
+                      git -C clone checkout-index --all
+                      for module in $DOCUMENTED; do cp -R "clone/$module/src/main/java" "clone/$module/src/documented"; done
+                      for pom in $(git -C clone ls-files '*/pom.xml' ':!*/src/*'); do
+                        pages=clone/${pom%/*}/target/reports/apidocs
+                        mkdir -p "$pages" && touch "$pages/README"
+                      done
+                      git -C clone add --all --force
+                    fi
                     git -C clone -c user.name=test -c user.email=test@example.com -c commit.gpgSign=false commit --quiet --message=tree
                     git -C clone reset --quiet --hard
                     clone/.ci/release\s""" + VERSION + " $OPTIONS");
@@ -109,6 +124,16 @@ final class ReleaseIT {
         }
         assertThat(home.resolve("check.txt")).content().contains("1 responses", "EQUAL");
         assertThat(home.resolve("replay.txt")).content().contains("| Put | 1 |", "| replay | rate/s |");
+    }
+
+    @Test
+    void theJavadocJarsHavePages() throws IOException {
+        for (String module : DOCUMENTED) {
+            String jar = "maven/io/kvorum/kvorum-%1$s/%2$s/kvorum-%1$s-%2$s-javadoc.jar".formatted(module, VERSION);
+            try (ZipFile pages = new ZipFile(release.resolve(jar).toFile())) {
+                assertThat(pages.getEntry("index.html")).as(jar).isNotNull();
+            }
+        }
     }
 
     /** Scanners recognise the format by the suffix {@code .cdx.json}. */

@@ -3,6 +3,7 @@ package io.kvorum.server.plugin;
 import io.kvorum.spi.interceptor.Call;
 import io.kvorum.spi.peer.PeerChannel;
 import io.kvorum.spi.peer.PeerReceiver;
+import io.kvorum.spi.peer.PeerTransport;
 import io.kvorum.spi.storage.LoadedRows;
 import io.kvorum.spi.storage.RowCursor;
 import io.kvorum.spi.storage.StorageImage;
@@ -14,8 +15,10 @@ import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
 /**
@@ -64,24 +67,44 @@ public final class ContextLoaders {
     }
 
     static void run(ClassLoader loader, Runnable task) {
-        Thread thread = Thread.currentThread();
-        ClassLoader before = thread.getContextClassLoader();
-        thread.setContextClassLoader(loader);
+        ClassLoader before = swap(loader);
         try {
             task.run();
         } finally {
-            thread.setContextClassLoader(before);
+            swap(before);
         }
     }
 
-    private static Object proxy(Class<?> type, Object target, ClassLoader owner, ClassLoader caller) {
-        return target == null
-                ? null
-                : Proxy.newProxyInstance(SERVER, new Class<?>[] {type}, new Crossing(target, owner, caller));
+    /** Sets the current thread's context class loader, and returns the previous one. */
+    static ClassLoader swap(ClassLoader loader) {
+        Thread thread = Thread.currentThread();
+        ClassLoader before = thread.getContextClassLoader();
+        try {
+            if (loader != before) {
+                thread.setContextClassLoader(loader);
+            }
+        } catch (SecurityException ignored) {
+            // Some threads of the JDK, such as those that complete asynchronous I/O, keep their own loader.
+        }
+        return before;
     }
 
-    /** Calls {@code target} with its owner's class loader. Results belong to the owner too, and arguments to the caller. */
-    private record Crossing(Object target, ClassLoader owner, ClassLoader caller) implements InvocationHandler {
+    private static Object proxy(Class<?> type, Object target, ClassLoader owner, ClassLoader caller) {
+        // A consensus tests whether the server's callback is a ProposalListener.
+        if (target == null || (type == Consumer.class && owner == SERVER)) {
+            return target;
+        }
+        Map<Object, Object> channels = type == PeerTransport.class ? new ConcurrentHashMap<>() : Map.of();
+        return Proxy.newProxyInstance(SERVER, new Class<?>[] {type}, new Crossing(target, owner, caller, channels));
+    }
+
+    /**
+     * Calls {@code target} with its owner's class loader. Results belong to the owner too, and arguments to the caller.
+     *
+     * @param channels a peer transport's channels by name, because each must always be the same object
+     */
+    private record Crossing(Object target, ClassLoader owner, ClassLoader caller, Map<Object, Object> channels)
+            implements InvocationHandler {
         @Override
         public Object invoke(Object proxy, Method method, Object[] arguments) throws Throwable {
             if (arguments != null) {
@@ -95,15 +118,16 @@ public final class ContextLoaders {
                     }
                 }
             }
-            Thread thread = Thread.currentThread();
-            ClassLoader before = thread.getContextClassLoader();
-            thread.setContextClassLoader(owner);
+            ClassLoader before = swap(owner);
             try {
-                return wrap(method.getReturnType(), method.invoke(target, arguments));
+                Object result = wrap(method.getReturnType(), method.invoke(target, arguments));
+                return method.getReturnType() == PeerChannel.class
+                        ? channels.computeIfAbsent(arguments[0], name -> result)
+                        : result;
             } catch (InvocationTargetException failure) {
                 throw failure.getCause();
             } finally {
-                thread.setContextClassLoader(before);
+                swap(before);
             }
         }
 

@@ -18,15 +18,13 @@ final class PluginCode {
      * @throws ComponentException if classes are missing, or do not fit together
      */
     static <T> T call(ClassLoader loader, Supplier<String> who, Supplier<T> work) {
-        Thread thread = Thread.currentThread();
-        ClassLoader before = thread.getContextClassLoader();
-        thread.setContextClassLoader(loader);
+        ClassLoader before = ContextLoaders.swap(loader);
         try {
             return work.get();
         } catch (LinkageError | ServiceConfigurationError | ClassCastException broken) {
             throw new ComponentException(who.get() + " cannot be used: " + Misfit.reason(broken, loader), broken);
         } finally {
-            thread.setContextClassLoader(before);
+            ContextLoaders.swap(before);
         }
     }
 }

@@ -4,11 +4,13 @@ import io.kvorum.api.Reply;
 import io.kvorum.api.RequestContext;
 import io.kvorum.api.Sink;
 import io.kvorum.api.v2.KeyAnswer;
+import io.kvorum.api.v2.KeyError;
 import io.kvorum.api.v2.KeysV2;
 import io.kvorum.api.v2.KeysV2.Wait;
 import io.kvorum.api.v2pb.Action;
 import io.kvorum.api.v2pb.KeyWriteRequest;
 import io.kvorum.state.v2.NodeKind;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
@@ -18,6 +20,8 @@ import java.util.function.Function;
  * @param kinds what this member has at a path now
  */
 record InterceptedKeysV2(KeysV2 keys, InterceptorChain chain, Function<String, NodeKind> kinds) implements KeysV2 {
+    private static final String WRITE = "v2.Keys/Write";
+
     @Override
     public void read(RequestContext context, Read request, Reply<KeyAnswer> reply) {
         if (request.recursive() || kinds.apply(request.path()) == NodeKind.DIRECTORY) {
@@ -48,18 +52,37 @@ record InterceptedKeysV2(KeysV2 keys, InterceptorChain chain, Function<String, N
 
     @Override
     public void write(RequestContext context, KeyWriteRequest request, Reply<KeyAnswer> reply) {
-        // Such an update sets a directory's TTL. A missing path may be a directory by the time that the write is
-        // applied.
-        boolean directory = request.getAction() == Action.UPDATE
-                && request.getValue().isEmpty()
-                && kinds.apply(request.getPath()) != NodeKind.FILE;
+        // Only an update without a value can set the TTL of a directory without saying so.
+        boolean ambiguous =
+                request.getAction() == Action.UPDATE && request.getValue().isEmpty() && !request.getDirectory();
+        NodeKind kind = ambiguous ? kinds.apply(request.getPath()) : NodeKind.FILE;
+        if (kind != NodeKind.MISSING) {
+            write(context, request, kind == NodeKind.DIRECTORY, reply);
+            return;
+        }
+        // The path may exist by the time that the write is applied. A directory refuses this refresh, and a file
+        // ignores its value.
+        KeyWriteRequest filesOnly =
+                request.toBuilder().setRefresh(true).setValue("-").build();
+        Consumer<KeyAnswer> onResponse = response -> {
+            if (response instanceof KeyAnswer.Refusal refusal && refusal.error() == KeyError.NOT_A_FILE) {
+                write(context, request, true, reply);
+            } else if (response instanceof KeyAnswer.Event && !request.getRefresh()) {
+                write(context, request, false, reply);
+            } else {
+                reply.complete(response);
+            }
+        };
         chain.unary(
-                "v2.Keys/Write",
+                WRITE,
                 context,
                 request,
-                directory,
-                reply,
-                observed -> keys.write(context, request, observed));
+                Reply.of(onResponse, reply::fail),
+                observed -> keys.write(context, filesOnly, observed));
+    }
+
+    private void write(RequestContext context, KeyWriteRequest request, boolean directory, Reply<KeyAnswer> reply) {
+        chain.unary(WRITE, context, request, directory, reply, observed -> keys.write(context, request, observed));
     }
 
     @Override

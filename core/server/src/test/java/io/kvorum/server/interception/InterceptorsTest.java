@@ -13,6 +13,7 @@ import io.kvorum.api.rpc.Rpc;
 import io.kvorum.api.rpc.Services;
 import io.kvorum.api.v2.AuthV2;
 import io.kvorum.api.v2.KeyAnswer;
+import io.kvorum.api.v2.KeyError;
 import io.kvorum.api.v2.KeyNode;
 import io.kvorum.api.v2.KeysV2;
 import io.kvorum.api.v2pb.Action;
@@ -28,21 +29,19 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 final class InterceptorsTest {
+    private static final KeyWriteRequest EMPTY_UPDATE = KeyWriteRequest.newBuilder()
+            .setAction(Action.UPDATE)
+            .setPath("/d")
+            .setTtl(5)
+            .build();
+
     private final RecordingMember member = new RecordingMember();
     private final List<String> events = member.events;
     private final List<Call> held = new ArrayList<>();
 
     @Test
     void aV2ReadThatUnexpectedlyFindsADirectoryIsInterceptedAgainAsARange() {
-        KeysV2 keys = member.behind(call -> {
-                    if (call.keys().stream().anyMatch(KeyAccess::isRange)) {
-                        call.refuse(ErrorCode.PERMISSION_DENIED.exception());
-                    } else {
-                        call.proceed();
-                    }
-                })
-                .find(KeysV2.class)
-                .orElseThrow();
+        KeysV2 keys = keysWithoutRanges();
         keys.read(
                 member.context,
                 new KeysV2.Read("/d", false, true),
@@ -55,6 +54,60 @@ final class InterceptorsTest {
 
         assertThat(member.responses).isEmpty();
         assertThat(member.events).containsExactly("read", "PERMISSION_DENIED");
+    }
+
+    @Test
+    void aV2RefreshThatUnexpectedlyFindsADirectoryIsInterceptedAgainAsARange() {
+        update(EMPTY_UPDATE.toBuilder().setRefresh(true).build());
+        assertThat(lastWrite().getValue()).as("a directory refuses a value").isNotEmpty();
+
+        member.<Reply<KeyAnswer>>lastArgument().complete(new KeyAnswer.Refusal(KeyError.NOT_A_FILE, "/d", 1));
+
+        assertThat(member.responses).isEmpty();
+        assertThat(member.events).containsExactly("write", "PERMISSION_DENIED");
+    }
+
+    @Test
+    void aV2UpdateThatUnexpectedlyFindsAFileStillEmptiesIt() {
+        update(EMPTY_UPDATE);
+        assertThat(lastWrite().getRefresh())
+                .as("a refresh keeps the file's value")
+                .isTrue();
+        KeyAnswer updated =
+                new KeyAnswer.Event(Action.UPDATE, new KeyNode("/d", "", false, 0, 0, List.of(), 2, 1), null, 2);
+
+        member.<Reply<KeyAnswer>>lastArgument().complete(updated);
+        assertThat(member.responses).isEmpty();
+        assertThat(lastWrite()).isEqualTo(EMPTY_UPDATE);
+        member.<Reply<KeyAnswer>>lastArgument().complete(updated);
+
+        assertThat(member.responses).containsExactly(updated);
+    }
+
+    private void update(KeyWriteRequest request) {
+        keysWithoutRanges()
+                .write(
+                        member.context,
+                        request,
+                        Reply.of(
+                                member.responses::add,
+                                error -> events.add(error.status().name())));
+    }
+
+    private KeyWriteRequest lastWrite() {
+        return (KeyWriteRequest) member.lastCall.get(1);
+    }
+
+    private KeysV2 keysWithoutRanges() {
+        return member.behind(call -> {
+                    if (call.keys().stream().anyMatch(KeyAccess::isRange)) {
+                        call.refuse(ErrorCode.PERMISSION_DENIED.exception());
+                    } else {
+                        call.proceed();
+                    }
+                })
+                .find(KeysV2.class)
+                .orElseThrow();
     }
 
     @Test

@@ -16,6 +16,7 @@ import io.kvorum.spi.runtime.MemoryBudget;
 import io.kvorum.state.v2.NodeKind;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -27,6 +28,7 @@ final class RecordingMember {
     final Services services;
     final Calls calls;
     final List<Object> responses = new ArrayList<>();
+    List<Object> lastCall = List.of();
     boolean clientIsReady = true;
     boolean serviceHasDemand = true;
     Runnable serviceDemandSignal = () -> {};
@@ -81,6 +83,7 @@ final class RecordingMember {
                     }
                     events.add(method.getName());
                     if (arguments != null) {
+                        lastCall = Arrays.asList(arguments);
                         lastArguments.add(arguments[arguments.length - 1]);
                     }
                     return ClientStream.class.isAssignableFrom(method.getReturnType())

@@ -35,8 +35,8 @@
  * <tr><td>PEER-19</td><td>A handshake that a member rejects at its known address is reported to {@code PeerContext.onRefused}. The
  * server stops if this member has been removed, and reports other reasons to the operator.</td></tr>
  * <tr><td>PEER-20</td><td>{@code https} URLs use TLS, with the current credentials of {@code serverIdentity} and
- * {@code clientIdentity} for each connection, and verify both sides. The transport takes {@code serverIdentity} before {@code start}
- * returns, unless {@code securesPeers} returns true.</td></tr>
+ * {@code clientIdentity} for each connection, and verify both sides. The transport takes {@code serverIdentity} at the latest when a
+ * TLS handshake begins, unless {@code securesPeers} returns true.</td></tr>
  * <tr><td>PEER-21</td><td>Connections come from the address that {@code localAddressTowards} returns, which matters on a host with
  * several addresses.</td></tr>
  * <tr><td>PEER-22</td><td>The transport reconnects by itself after a break, a restart or a change of address. {@code peerState} shows

@@ -2,6 +2,7 @@ package io.kvorum.server.peers;
 
 import io.kvorum.engine.origin.OriginGate;
 import io.kvorum.engine.origin.OwnHistory;
+import io.kvorum.formats.ServerUrl;
 import io.kvorum.server.config.Configuration;
 import io.kvorum.server.config.setting.ClusterSettings;
 import io.kvorum.server.config.setting.MemberSettings;
@@ -108,12 +109,17 @@ public record PeerParts(Configuration configuration, Part part) {
         PeerTransportFactory factory = (PeerTransportFactory) part.factory();
         PeerTransport transport =
                 part.create(PeerTransport.class, () -> factory.create(configuration.of(part), context));
-        if (context.listenUrls().stream().noneMatch(UrlList::isSecure) || part.call(factory::securesPeers)) {
+        Optional<ServerUrl> secure = context.listenUrls().stream()
+                .map(ServerUrl::parse)
+                .filter(ServerUrl::isSecure)
+                .findFirst();
+        if (secure.isEmpty() || part.call(factory::securesPeers)) {
             return transport;
         }
         boolean verificationRequired = configuration.get(TransportSecurity.PEERS.clientCertificates())
                 || !configuration.get(TransportSecurity.PEERS.authorities()).isEmpty();
-        return new TlsCheckedTransport(transport, part.name(), context.tookServerIdentity()::get, verificationRequired);
+        return new TlsCheckedTransport(
+                transport, part.name(), secure.get(), context.tookServerIdentity()::get, verificationRequired);
     }
 
     private record Context(

@@ -1,5 +1,6 @@
 package io.kvorum.server.peers;
 
+import io.kvorum.formats.ServerUrl;
 import io.kvorum.spi.Bytes;
 import io.kvorum.spi.ComponentException;
 import io.kvorum.spi.MemberId;
@@ -16,18 +17,24 @@ import org.slf4j.LoggerFactory;
 
 /**
  * A peer transport with an {@code https} listen URL. A plug-in may ignore TLS, and the join policy relies on the verification of peers,
- * so the start fails if that is required and the plug-in has not taken the member's TLS identity.
+ * so the start fails if that is required and the plug-in has not taken the member's TLS identity, even for a handshake.
  *
+ * @param url an {@code https} listen URL
  * @param verificationRequired whether the operator has asked for verified peer certificates
  */
 record TlsCheckedTransport(
-        PeerTransport transport, String name, BooleanSupplier tookIdentity, boolean verificationRequired)
+        PeerTransport transport, String name, ServerUrl url, BooleanSupplier tookIdentity, boolean verificationRequired)
         implements PeerTransport {
     private static final Logger LOG = LoggerFactory.getLogger(TlsCheckedTransport.class);
 
     @Override
     public void start() {
+        // Prepared first, because a transport without TLS accepts any peer until it is closed.
+        byte[] hello = tookIdentity.getAsBoolean() ? new byte[0] : HandshakeProbe.clientHello();
         transport.start();
+        if (!tookIdentity.getAsBoolean() && !url.isUnix()) {
+            HandshakeProbe.send(hello, url);
+        }
         if (tookIdentity.getAsBoolean()) {
             return;
         }

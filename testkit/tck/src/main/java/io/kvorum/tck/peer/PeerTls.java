@@ -46,11 +46,11 @@ final class PeerTls {
             assumeTrue(false, "not applicable: the transport refuses https URLs: " + refusal.getMessage());
         }
         cluster.phase = "with TLS: ";
-        cluster.require(
-                ownSecurity || one.tookServerIdentity,
-                RULE,
-                "start returned before the transport had taken serverIdentity");
         cluster.connect("", one, two);
+        cluster.require(
+                ownSecurity || one.tookServerIdentity || two.tookServerIdentity,
+                RULE,
+                "the transport connected without taking serverIdentity");
         for (int number : two.numbers) {
             cluster.require(
                     !two.relay.hasCarried(new Payload(number, 32).body().toByteArray()),

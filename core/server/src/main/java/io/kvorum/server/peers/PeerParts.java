@@ -109,17 +109,18 @@ public record PeerParts(Configuration configuration, Part part) {
         PeerTransportFactory factory = (PeerTransportFactory) part.factory();
         PeerTransport transport =
                 part.create(PeerTransport.class, () -> factory.create(configuration.of(part), context));
-        Optional<ServerUrl> secure = context.listenUrls().stream()
-                .map(ServerUrl::parse)
-                .filter(ServerUrl::isSecure)
-                .findFirst();
+        var secure = context.listenUrls().stream().filter(UrlList::isSecure).findFirst();
         if (secure.isEmpty() || part.call(factory::securesPeers)) {
             return transport;
         }
         boolean verificationRequired = configuration.get(TransportSecurity.PEERS.clientCertificates())
                 || !configuration.get(TransportSecurity.PEERS.authorities()).isEmpty();
         return new TlsCheckedTransport(
-                transport, part.name(), secure.get(), context.tookServerIdentity()::get, verificationRequired);
+                transport,
+                part.name(),
+                ServerUrl.parse(secure.get()),
+                context.tookServerIdentity()::get,
+                verificationRequired);
     }
 
     private record Context(

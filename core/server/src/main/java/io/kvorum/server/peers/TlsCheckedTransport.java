@@ -9,9 +9,19 @@ import io.kvorum.spi.consensus.SnapshotSource;
 import io.kvorum.spi.peer.PeerChannel;
 import io.kvorum.spi.peer.PeerState;
 import io.kvorum.spi.peer.PeerTransport;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Proxy;
+import java.net.Socket;
+import java.nio.ByteBuffer;
+import java.security.GeneralSecurityException;
+import java.util.Arrays;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManager;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,14 +36,15 @@ record TlsCheckedTransport(
         PeerTransport transport, String name, ServerUrl url, BooleanSupplier tookIdentity, boolean verificationRequired)
         implements PeerTransport {
     private static final Logger LOG = LoggerFactory.getLogger(TlsCheckedTransport.class);
+    private static final int TIMEOUT_MILLIS = 5_000;
 
     @Override
     public void start() {
         // Prepared first, because a transport without TLS accepts any peer until it is closed.
-        byte[] hello = tookIdentity.getAsBoolean() ? new byte[0] : HandshakeProbe.clientHello();
+        byte[] hello = tookIdentity.getAsBoolean() ? new byte[0] : clientHello();
         transport.start();
         if (!tookIdentity.getAsBoolean() && !url.isUnix()) {
-            HandshakeProbe.send(hello, url);
+            sendToOwnListener(hello);
         }
         if (tookIdentity.getAsBoolean()) {
             return;
@@ -50,6 +61,34 @@ record TlsCheckedTransport(
                 "{}, so peers are not verified, and their traffic may be plain text despite the https peer URLs;"
                         + " select a --peer-transport that supports TLS",
                 problem);
+    }
+
+    private static byte[] clientHello() {
+        try {
+            SSLContext tls = SSLContext.getInstance("TLS");
+            tls.init(null, new TrustManager[0], null);
+            var client = tls.createSSLEngine();
+            client.setUseClientMode(true);
+            ByteBuffer hello = ByteBuffer.allocate(client.getSession().getPacketBufferSize());
+            client.wrap(ByteBuffer.allocate(0), hello);
+            return Arrays.copyOf(hello.array(), hello.position());
+        } catch (GeneralSecurityException | IOException noTls) {
+            return new byte[0]; // Most transports need only the connection.
+        }
+    }
+
+    /** Waits until the listener responds or closes. The end of the stream makes one without TLS close at once. */
+    private void sendToOwnListener(byte[] hello) {
+        try (Socket socket = new Socket(Proxy.NO_PROXY)) {
+            String host = InetAddress.getByName(url.host()).isAnyLocalAddress() ? "127.0.0.1" : url.host();
+            socket.connect(new InetSocketAddress(host, url.port()), TIMEOUT_MILLIS);
+            socket.setSoTimeout(TIMEOUT_MILLIS);
+            socket.getOutputStream().write(hello);
+            socket.shutdownOutput();
+            socket.getInputStream().read();
+        } catch (IOException failure) {
+            LOG.debug("no TLS handshake with this member's peer listener", failure);
+        }
     }
 
     @Override

@@ -3,7 +3,6 @@ package io.kvorum.server.plugin;
 import io.kvorum.spi.interceptor.Call;
 import io.kvorum.spi.peer.PeerChannel;
 import io.kvorum.spi.peer.PeerReceiver;
-import io.kvorum.spi.peer.PeerTransport;
 import io.kvorum.spi.storage.LoadedRows;
 import io.kvorum.spi.storage.RowCursor;
 import io.kvorum.spi.storage.StorageImage;
@@ -94,8 +93,8 @@ public final class ContextLoaders {
         if (target == null || (type == Consumer.class && owner == SERVER)) {
             return target;
         }
-        Map<Object, Object> channels = type == PeerTransport.class ? new ConcurrentHashMap<>() : Map.of();
-        return Proxy.newProxyInstance(SERVER, new Class<?>[] {type}, new Crossing(target, owner, caller, channels));
+        Crossing crossing = new Crossing(target, owner, caller, new ConcurrentHashMap<>());
+        return Proxy.newProxyInstance(SERVER, new Class<?>[] {type}, crossing);
     }
 
     /**

@@ -78,7 +78,13 @@ final class V2DirectoriesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"PUT, /file?prevExist=true&refresh=true&ttl=3600, 200", "GET, /file, 200", "GET, /missing, 404"})
+    @CsvSource({
+        "PUT, /file?prevExist=true&refresh=true&ttl=3600, 200",
+        "PUT, /expired?prevExist=true&refresh=true&ttl=3600, 404",
+        "PUT, /expired?prevExist=true&ttl=3600, 404",
+        "GET, /file, 200",
+        "GET, /missing, 404"
+    })
     void aCallOnAFileIsNoRange(String method, String path, int status) {
         guard.refused = KeyAccess::isRange;
 

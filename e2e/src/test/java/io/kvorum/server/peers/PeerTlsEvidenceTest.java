@@ -2,12 +2,14 @@ package io.kvorum.server.peers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.platform.engine.discovery.DiscoverySelectors.selectMethod;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.kvorum.examples.sameprocess.SameProcessPlugin;
+import io.kvorum.examples.tcp.TcpPlugin;
 import io.kvorum.server.Kvorum;
 import io.kvorum.spi.ComponentException;
 import io.kvorum.spi.KvorumPlugin;
@@ -16,11 +18,20 @@ import io.kvorum.spi.config.Config;
 import io.kvorum.spi.peer.PeerContext;
 import io.kvorum.spi.peer.PeerTransport;
 import io.kvorum.spi.peer.PeerTransportFactory;
+import io.kvorum.spi.tls.TlsIdentity;
 import io.kvorum.tck.certificate.IssuedCertificate;
 import io.kvorum.tck.certificate.TestAuthority;
+import io.kvorum.tck.peer.PeerTransportContract;
+import io.kvorum.testing.FreePorts;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -30,6 +41,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.platform.testkit.engine.EngineTestKit;
+import org.junit.platform.testkit.engine.Events;
 import org.slf4j.LoggerFactory;
 
 /** A member does not conclude from its flags that the peer transport verifies certificates. */
@@ -43,12 +56,16 @@ final class PeerTlsEvidenceTest {
         CLIENT_IDENTITY_ONLY,
         IDENTITY_TAKEN_WHEN_CREATED,
         IDENTITY_TAKEN_WHEN_STARTED,
+        IDENTITY_TAKEN_FOR_EACH_CONNECTION,
+        PLAIN_LISTENER,
         DECLARED,
         NO_SOCKETS
     }
 
     private final Logger logger = (Logger) LoggerFactory.getLogger(PeerParts.class.getPackageName());
     private final ListAppender<ILoggingEvent> log = new ListAppender<>();
+
+    private final TestAuthority authority = new TestAuthority("peers");
 
     @TempDir
     private Path directory;
@@ -83,14 +100,62 @@ final class PeerTlsEvidenceTest {
     @ParameterizedTest
     @EnumSource(
             mode = EnumSource.Mode.EXCLUDE,
-            names = {"NONE", "CLIENT_IDENTITY_ONLY"})
+            names = {"NONE", "CLIENT_IDENTITY_ONLY", "PLAIN_LISTENER"})
     void withEvidenceItStartsWithoutAWarning(Evidence evidence) {
-        verifying(evidence, HTTPS)
+        verifying(evidence, "https://127.0.0.1:" + FreePorts.next())
                 .setting("peer-client-cert-auth", "true")
                 .start()
                 .close();
 
         assertThat(warnings()).isEmpty();
+    }
+
+    @Test
+    void threeMembersReplicateOverATransportThatTakesItsIdentityForEachConnection() throws Exception {
+        List<String> urls = Stream.generate(() -> "https://127.0.0.1:" + FreePorts.next())
+                .limit(3)
+                .toList();
+        String cluster = "m0=" + urls.get(0) + ",m1=" + urls.get(1) + ",m2=" + urls.get(2);
+        List<Kvorum.Builder> builders = new ArrayList<>();
+        for (String url : urls) {
+            builders.add(verifying(Evidence.IDENTITY_TAKEN_FOR_EACH_CONNECTION, url)
+                    .setting("name", "m" + builders.size())
+                    .setting("initial-advertise-peer-urls", url)
+                    .setting("initial-cluster", cluster)
+                    .setting("peer-client-cert-auth", "true"));
+        }
+        List<CompletableFuture<Kvorum>> members = builders.stream()
+                .map(member -> CompletableFuture.supplyAsync(member::start, task -> new Thread(task).start()))
+                .toList();
+        try {
+            CompletableFuture.anyOf(members.toArray(CompletableFuture[]::new)).get();
+            members.get(0).get().client().put("key", "value");
+            for (CompletableFuture<Kvorum> member : members) {
+                assertThat(member.get().client().get("key")).isPresent();
+            }
+        } finally {
+            members.forEach(member -> member.thenAccept(Kvorum::close));
+        }
+    }
+
+    @Test
+    void aPlainTextListenerIsNoEvidence() {
+        Kvorum.Builder member = verifying(Evidence.PLAIN_LISTENER, "https://127.0.0.1:" + FreePorts.next());
+
+        assertThatThrownBy(() -> member.start().close())
+                .hasMessageContaining("does not use this member's TLS certificate");
+    }
+
+    @Test
+    void theKitAcceptsATransportThatTakesItsIdentityForEachConnection() {
+        Events tests = EngineTestKit.engine("junit-jupiter")
+                .selectors(selectMethod(
+                        LateIdentityContract.class, "required_peer20_httpsIsEncryptedAndBothSidesAreVerified"))
+                .execute()
+                .testEvents();
+
+        assertThat(tests.failed().list()).isEmpty();
+        assertThat(tests.succeeded().list()).hasSize(1);
     }
 
     /** That is the first step of a move to TLS. */
@@ -115,7 +180,6 @@ final class PeerTlsEvidenceTest {
     }
 
     private Kvorum.Builder verifying(Evidence evidence, String url) {
-        TestAuthority authority = new TestAuthority("peers");
         IssuedCertificate own = authority.issue("member", "127.0.0.1");
         return member(evidence, url)
                 .setting(
@@ -141,7 +205,30 @@ final class PeerTlsEvidenceTest {
                 .setting("listen-peer-urls", url);
     }
 
-    /** The in-process transport, which claims to have sockets. */
+    static final class LateIdentityContract extends PeerTransportContract {
+        private final Map<Integer, String> urls = new HashMap<>();
+
+        @Override
+        protected PeerTransportFactory factory() {
+            return new Transport(Evidence.IDENTITY_TAKEN_FOR_EACH_CONNECTION);
+        }
+
+        @Override
+        protected String listenUrl(int member) {
+            return urls.computeIfAbsent(member, absent -> "http://127.0.0.1:" + FreePorts.next());
+        }
+    }
+
+    /** The context, with another result of one method. */
+    private static PeerContext with(PeerContext context, String replaced, Object result) {
+        return (PeerContext) Proxy.newProxyInstance(
+                PeerContext.class.getClassLoader(),
+                new Class<?>[] {PeerContext.class},
+                (proxy, method, arguments) ->
+                        method.getName().equals(replaced) ? result : method.invoke(context, arguments));
+    }
+
+    /** The TCP example, or the in-process transport, which claims to have sockets. */
     private record Transport(Evidence evidence) implements KvorumPlugin, PeerTransportFactory {
         @Override
         public String name() {
@@ -170,6 +257,17 @@ final class PeerTlsEvidenceTest {
 
         @Override
         public PeerTransport create(Config config, PeerContext context) {
+            if (evidence == Evidence.IDENTITY_TAKEN_FOR_EACH_CONNECTION) {
+                TlsIdentity late = () -> context.serverIdentity().orElseThrow().current();
+                return new TcpPlugin().create(config, with(context, "serverIdentity", Optional.of(late)));
+            }
+            if (evidence == Evidence.PLAIN_LISTENER) {
+                List<String> plain = context.listenUrls().stream()
+                        .map(url -> url.replace("https:", "http:"))
+                        .toList();
+                PeerContext unsecured = with(context, "listenUrls", plain);
+                return new TcpPlugin().create(config, with(unsecured, "serverIdentity", Optional.empty()));
+            }
             if (evidence == Evidence.IDENTITY_TAKEN_WHEN_CREATED) {
                 assertThat(context.serverIdentity()).isPresent();
             } else if (evidence == Evidence.CLIENT_IDENTITY_ONLY) {

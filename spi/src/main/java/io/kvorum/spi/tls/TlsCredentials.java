@@ -9,8 +9,9 @@ import javax.net.ssl.X509ExtendedTrustManager;
  * What holds for one connection.
  *
  * @param keyManager has the own certificate; empty for a client that shows none
- * @param trustManager judges the other side in all respects: authority, revocation, allowed names, address. There is no
- *     other place for such checks, so no listener can forget one. It may ask name servers: no event loop calls it
+ * @param trustManager verifies the other side's CA, revocation and allowed names, and a peer client's address. It compares a server's
+ *     certificate with the host only if the connecting side sets the endpoint identification algorithm {@code HTTPS} in its
+ *     {@link javax.net.ssl.SSLParameters}, which it must do. It may query DNS, so do not call it on an event loop
  * @param clientCertificateRequired whether a listener refuses clients without a certificate
  * @param protocols versions of TLS by their JDK names, such as {@code TLSv1.3}; never empty
  * @param cipherSuites by their IANA names, preferred ones first; empty for those of the library

@@ -291,6 +291,12 @@ final class PlantedTransportBugsTest {
     Stream<DynamicTest> clients() {
         return Stream.of(
                 client(
+                        "keeps the buffer of onBytes",
+                        "pipelined",
+                        "CLI-14",
+                        "ByteString::copyFrom",
+                        "com.google.protobuf.UnsafeByteOperations::unsafeWrap"),
+                client(
                         "drops pipelined requests",
                         "pipelined",
                         "CLI-15",

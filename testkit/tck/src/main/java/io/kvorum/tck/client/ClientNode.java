@@ -29,7 +29,8 @@ final class ClientNode implements AutoCloseable {
         runtime = new ThreadedRuntime(directory, memory, clock);
         context =
                 new FixedClientContext(runtime, List.of(Endpoint.plain("http://127.0.0.1:" + port)), REQUEST_BYTES_MAX);
-        transport = factory.create(config, context);
+        transport = factory.create(
+                config, new OverwritingContext(context, runtime, context.endpoints(), REQUEST_BYTES_MAX));
     }
 
     ClientTransport transport() {

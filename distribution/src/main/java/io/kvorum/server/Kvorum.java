@@ -361,7 +361,8 @@ public final class Kvorum implements AutoCloseable {
             String name = settings.getOrDefault(PartSettings.CONSENSUS.name(), "");
             return registry.parts(Port.CONSENSUS).stream()
                     .filter(part -> part.name().equals(name))
-                    .allMatch(part -> ((ConsensusFactory) part.factory()).uses().contains(ConsensusFactory.Part.WAL));
+                    .allMatch(
+                            part -> part.factory(ConsensusFactory.class).uses().contains(ConsensusFactory.Part.WAL));
         }
 
         private PluginRegistry registry(Optional<Path> folder) {

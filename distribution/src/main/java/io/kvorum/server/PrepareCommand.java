@@ -105,8 +105,7 @@ final class PrepareCommand {
         }
         for (Part part : selected) {
             if (!List.of(builtIn.split(",")).contains(part.name())) {
-                part.factory()
-                        .configKeys()
+                part.configKeys()
                         .forEach(key ->
                                 flags.removeIf(flag -> flag.split("=", 2)[0].equals("--" + part.settingName(key))));
             }

@@ -25,7 +25,8 @@ final class ContextClassLoaderTest {
         for (String point : new String[] {"storage", "wal", "consensus", "peer-transport"}) {
             builder.setting(point, "spy");
         }
-        builder.setting("interceptors", "spy").setting("authenticators", "spy");
+        builder.setting("interceptors", "spy").setting("authenticators", "spy").setting("exporters", "spy");
+        builder.setting("interceptor-spy-rules", "any");
 
         try (Kvorum server = builder.start()) {
             server.client().put("key", "value");
@@ -36,6 +37,11 @@ final class ContextClassLoaderTest {
 
         assertThat(calls)
                 .containsKeys(
+                        "parser",
+                        "replacement",
+                        "check",
+                        "ConsensusFactory.uses",
+                        "Exporter.batchInterval",
                         "StorageBackend.apply",
                         "StorageBackend.close",
                         "RowCursor.next",

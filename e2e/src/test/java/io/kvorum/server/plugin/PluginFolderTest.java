@@ -4,13 +4,25 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kvorum.examples.freeze.FreezePlugin;
+import io.kvorum.server.Kvorum;
 import io.kvorum.server.plugin.library.AbsentLibrary;
 import io.kvorum.server.plugin.library.NeedsItAtOnce;
 import io.kvorum.spi.KvorumPlugin;
+import io.kvorum.spi.SpiVersion;
+import io.kvorum.spi.config.Config;
+import io.kvorum.spi.config.ConfigKey;
+import io.kvorum.spi.interceptor.Call;
+import io.kvorum.spi.interceptor.Interceptor;
+import io.kvorum.spi.interceptor.InterceptorContext;
+import io.kvorum.spi.interceptor.InterceptorFactory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.jar.JarEntry;
+import java.util.jar.JarFile;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,6 +30,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Plug-in directories as file systems, Kubernetes and operators leave them. */
 final class PluginFolderTest {
+    private static final String SIGNED_CLASS = "org.bouncycastle.pkcs.PKCSException";
+
     @TempDir
     Path folder;
 
@@ -69,6 +83,114 @@ final class PluginFolderTest {
         assertThatThrownBy(() -> Jars.load(folder))
                 .hasMessageContainingAll(folder.resolve(name).toString(), "truncated", "END header")
                 .hasMessageNotContaining("declares no plug-in");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Manifest-Version: 1.0\n", "Manifest-Version: 1.0\nMulti-Release: true\n"})
+    void aFatJarWithTheSignatureOfALibraryIsNamedWithTheRemedy(String manifest) throws Exception {
+        Path jar = withForeignSignature(guard(), manifest).write(folder.resolve("fat.jar"));
+
+        assertThatThrownBy(() -> Jars.load(folder))
+                .hasMessageContainingAll(jar.toString(), "remove the signature files")
+                .hasMessageNotContaining("declares no plug-in");
+    }
+
+    @Test
+    void aLibraryWithAnInvalidSignatureIsNamedOnlyWhenItIsUsed() throws Exception {
+        guard().write(folder.resolve("guard/guard.jar"));
+        Path library = withForeignSignature(new Jars().type(AbsentLibrary.class), "Manifest-Version: 1.0\n")
+                .write(folder.resolve("guard/library.jar"));
+        Part part = PluginRegistry.of(Jars.load(folder)).parts().get(0);
+
+        assertThatThrownBy(() -> part.call(
+                        () -> Class.forName(part.factory().getClass().getModule(), AbsentLibrary.class.getName())))
+                .hasMessageContainingAll(library.toString(), "remove the signature files");
+    }
+
+    @Test
+    void aSignedLibraryInItsOwnJarLoads() throws Exception {
+        guard().write(folder.resolve("guard/guard.jar"));
+        Files.copy(signedJar(), folder.resolve("guard/signed.jar"));
+
+        ClassLoader loader = Jars.load(folder).get(0).getClass().getClassLoader();
+
+        assertThat(loader.loadClass(SIGNED_CLASS).getSigners()).isNotEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"constructor", "name", "spiVersion", "factories", "configKeys", "parser"})
+    void anExceptionOfAPluginThatIsLoadingNamesItsJar(String place) throws IOException {
+        Jars.plugin(FailingPlugin.class).text(place, "").write(folder.resolve("failing/failing-1.0.jar"));
+
+        assertThatThrownBy(() -> Kvorum.embedded()
+                        .inMemory()
+                        .port(0)
+                        .setting("plugin-dir", folder.toString())
+                        .setting("interceptors", "failing")
+                        .setting("interceptor-failing-rules", "x")
+                        .start()
+                        .close())
+                .hasMessageContainingAll("failing-1.0.jar", "failure in " + place);
+    }
+
+    /** Throws where a file in its jar says. */
+    public static final class FailingPlugin implements KvorumPlugin, InterceptorFactory {
+        public FailingPlugin() {
+            failIn("constructor", "");
+        }
+
+        private static <T> T failIn(String place, T result) {
+            if (FailingPlugin.class.getResource("/" + place) != null) {
+                throw new IllegalStateException("failure in " + place);
+            }
+            return result;
+        }
+
+        @Override
+        public String name() {
+            return failIn("name", "failing");
+        }
+
+        @Override
+        public int spiVersion() {
+            return failIn("spiVersion", SpiVersion.CURRENT);
+        }
+
+        @Override
+        public List<InterceptorFactory> interceptorFactories() {
+            return failIn("factories", List.of(this));
+        }
+
+        @Override
+        public List<ConfigKey<?>> configKeys() {
+            return failIn(
+                    "configKeys", List.of(ConfigKey.of("rules", "text", "", "Rules", text -> failIn("parser", text))));
+        }
+
+        @Override
+        public Interceptor create(Config config, InterceptorContext context) {
+            return Call::proceed;
+        }
+    }
+
+    /** As Maven Shade leaves it without a filter. */
+    private static Jars withForeignSignature(Jars jar, String manifest) throws Exception {
+        try (JarFile signed = new JarFile(signedJar().toFile(), false)) {
+            for (JarEntry entry : Collections.list(signed.entries())) {
+                if (entry.getName().matches("META-INF/\\w+\\.(SF|DSA|RSA)")) {
+                    jar.bytes(entry.getName(), signed.getInputStream(entry).readAllBytes());
+                }
+            }
+        }
+        return jar.text(JarFile.MANIFEST_NAME, manifest);
+    }
+
+    private static Path signedJar() throws Exception {
+        return Path.of(Class.forName(SIGNED_CLASS)
+                .getProtectionDomain()
+                .getCodeSource()
+                .getLocation()
+                .toURI());
     }
 
     @Test

@@ -7,8 +7,16 @@ import io.kvorum.spi.auth.Authenticator;
 import io.kvorum.spi.auth.AuthenticatorContext;
 import io.kvorum.spi.auth.AuthenticatorFactory;
 import io.kvorum.spi.config.Config;
+import io.kvorum.spi.config.ConfigKey;
 import io.kvorum.spi.consensus.Consensus;
 import io.kvorum.spi.consensus.ConsensusFactory;
+import io.kvorum.spi.export.ExportPosition;
+import io.kvorum.spi.export.ExportSession;
+import io.kvorum.spi.export.ExportSnapshot;
+import io.kvorum.spi.export.ExportedEntry;
+import io.kvorum.spi.export.Exporter;
+import io.kvorum.spi.export.ExporterContext;
+import io.kvorum.spi.export.ExporterFactory;
 import io.kvorum.spi.interceptor.Call;
 import io.kvorum.spi.interceptor.Interceptor;
 import io.kvorum.spi.interceptor.InterceptorContext;
@@ -108,10 +116,11 @@ public final class SpyPlugin implements KvorumPlugin, Supplier<Map<String, Boole
     private <T> T observe(Class<T> type, Object target) {
         ClassLoader loader = SpyPlugin.class.getClassLoader();
         return type.cast(Proxy.newProxyInstance(loader, new Class<?>[] {type}, (proxy, method, arguments) -> {
-            if (!(target instanceof ComponentFactory)) {
-                note(type.getSimpleName() + "." + method.getName());
-            } else if (method.getName().equals("name")) {
+            if (target instanceof ComponentFactory && method.getName().equals("name")) {
                 return name();
+            }
+            if (!(target instanceof ComponentFactory) || method.getDeclaringClass() != Object.class) {
+                note(type.getSimpleName() + "." + method.getName());
             }
             try {
                 Object result = method.invoke(target, arguments);
@@ -131,7 +140,21 @@ public final class SpyPlugin implements KvorumPlugin, Supplier<Map<String, Boole
         calls.merge(call, SpyPlugin.class.getClassLoader().equals(context), Boolean::logicalAnd);
     }
 
+    private <T> T note(String call, T result) {
+        note(call);
+        return result;
+    }
+
     private final class Interceptors implements InterceptorFactory {
+        private final ConfigKey<String> rules = ConfigKey.of("rules", "text", "", "Rules", text -> note("parser", text))
+                .withReplacement(text -> note("replacement", text), "")
+                .withCheck(text -> note("check", true), "");
+
+        @Override
+        public List<ConfigKey<?>> configKeys() {
+            return List.of(rules);
+        }
+
         @Override
         public String name() {
             return "spy";
@@ -161,6 +184,36 @@ public final class SpyPlugin implements KvorumPlugin, Supplier<Map<String, Boole
             call.context().homeExecutor().execute(() -> note("homeExecutor"));
             call.proceed();
         }
+    }
+
+    @Override
+    public List<ExporterFactory> exporterFactories() {
+        return List.of(new Exporters());
+    }
+
+    private final class Exporters implements ExporterFactory {
+        @Override
+        public String name() {
+            return "spy";
+        }
+
+        @Override
+        public Exporter create(Config config, ExporterContext context) {
+            return observe(Exporter.class, new IdleExporter());
+        }
+    }
+
+    private static final class IdleExporter implements Exporter {
+        @Override
+        public List<ExportPosition> start(ExportSession session) {
+            return List.of();
+        }
+
+        @Override
+        public void snapshot(ExportSnapshot snapshot) {}
+
+        @Override
+        public void export(List<ExportedEntry> entries) {}
     }
 
     private final class Authenticators implements AuthenticatorFactory {

@@ -17,7 +17,15 @@ final class ExporterResults {
 
     /** Reads the batch interval, at startup. */
     static Duration batchInterval(String name, Exporter exporter) {
-        Duration interval = exporter.batchInterval();
+        Thread thread = Thread.currentThread();
+        ClassLoader before = thread.getContextClassLoader();
+        thread.setContextClassLoader(exporter.getClass().getClassLoader());
+        Duration interval;
+        try {
+            interval = exporter.batchInterval();
+        } finally {
+            thread.setContextClassLoader(before);
+        }
         if (interval == null) {
             throw new ComponentException("the exporter \"" + name + "\" returned null from batchInterval(); fix its"
                     + " plug-in to return a duration, such as Duration.ZERO");

@@ -76,7 +76,7 @@ final class ConfigurationReader {
             List<Part> chosen = parts.get().all();
             RoomForRequests room =
                     new RoomForRequests(values.get(MemberSettings.MAX_REQUEST_BYTES), given, effective, findings);
-            chosen.forEach(part -> readPart(part, room, partConfigs));
+            chosen.forEach(part -> part.configure(() -> readPart(part, room, partConfigs)));
             refuseSettingsOfOtherParts(chosen);
             new JoinOptions(values, parts.get()).check(findings);
         }
@@ -241,7 +241,7 @@ final class ConfigurationReader {
     /** A template may write an optional component's setting with its default, such as an empty {@code --rate-limits}. */
     private static boolean leavesDisabled(SettingCatalog.PartKey owner, Given value) {
         return owner.part().factory() instanceof OptionalComponentFactory
-                && !OptionalComponents.differsFromDefault(owner.key(), value);
+                && !OptionalComponents.differsFromDefault(owner.part(), owner.key(), value);
     }
 
     private void refuseSettingsOfOtherParts(List<Part> chosen) {

@@ -65,7 +65,7 @@ final class HelpText {
             }
         }
         for (Part part : registry.parts()) {
-            appendPart(text, part);
+            part.configure(() -> appendPart(text, part));
         }
         return text.toString();
     }

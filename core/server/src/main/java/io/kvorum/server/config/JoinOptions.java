@@ -10,7 +10,6 @@ import io.kvorum.server.config.setting.MemberSettings;
 import io.kvorum.server.config.setting.TransportSecurity;
 import io.kvorum.server.config.setting.UrlList;
 import io.kvorum.server.config.source.Findings;
-import io.kvorum.server.plugin.Part;
 import io.kvorum.spi.ComponentException;
 import io.kvorum.spi.config.Config;
 import io.kvorum.spi.consensus.ConsensusFactory;
@@ -89,8 +88,7 @@ public record JoinOptions(Config values, ChosenParts parts) {
     }
 
     private ConsensusFactory consensus() {
-        Part part = parts.consensus();
-        return (ConsensusFactory) part.factory();
+        return parts.consensus().factory(ConsensusFactory.class);
     }
 
     private Optional<JoinSecret> secret() {

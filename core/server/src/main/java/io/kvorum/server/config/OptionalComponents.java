@@ -84,13 +84,13 @@ record OptionalComponents(PluginRegistry registry, Config values, Map<String, Gi
 
     private boolean isSet(Part part, ConfigKey<?> key) {
         Given value = given.get(part.settingName(key));
-        return value != null && differsFromDefault(key, value);
+        return value != null && differsFromDefault(part, key, value);
     }
 
-    static boolean differsFromDefault(ConfigKey<?> key, Given value) {
+    static boolean differsFromDefault(Part part, ConfigKey<?> key, Given value) {
         try {
-            return !key.defaultValue().equals(Optional.of(key.parse(value.text())));
-        } catch (IllegalArgumentException invalid) {
+            return part.call(() -> !key.defaultValue().equals(Optional.of(key.parse(value.text()))));
+        } catch (RuntimeException invalid) {
             return true; // The error is reported when the component's settings are read.
         }
     }

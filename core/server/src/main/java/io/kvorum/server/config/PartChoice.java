@@ -97,7 +97,7 @@ record PartChoice(
     /** By its name, or by a setting that no other log has. */
     private boolean isAskedFor(Part log) {
         return given.containsKey(PartSettings.WAL.name())
-                || log.factory().configKeys().stream()
+                || log.configKeys().stream()
                         .filter(key -> !key.plainName())
                         .anyMatch(key -> given.containsKey(log.settingName(key)));
     }
@@ -151,7 +151,7 @@ record PartChoice(
     }
 
     private static boolean uses(Part consensus, ConsensusFactory.Part part) {
-        return ((ConsensusFactory) consensus.factory()).uses().contains(part);
+        return consensus.factory(ConsensusFactory.class).uses().contains(part);
     }
 
     private void refuseUseless(Part consensus, ConfigKey<?> key, String why) {

@@ -50,13 +50,13 @@ public final class PluginServices {
             context.repeat(CallerAccess.REVIEW_INTERVAL, access::review);
             for (Rpc<?, ?, ?> rpc : rpcsOf(part, service, served)) {
                 served.add(rpc);
-                new HostedRpc<>(
+                part.run(() -> new HostedRpc<>(
                                 rpc,
                                 service,
                                 context.lane,
                                 access,
                                 configuration.get(PartSettings.SERVICE_PENDING_BYTES))
-                        .addTo(routes);
+                        .addTo(routes));
             }
         }
         Calls all = builtIn.with(routes);

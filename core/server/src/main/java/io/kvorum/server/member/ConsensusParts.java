@@ -42,7 +42,7 @@ public record ConsensusParts(Configuration configuration, DataDirectory director
     }
 
     private ConsensusFactory factory() {
-        return (ConsensusFactory) configuration.parts().consensus().factory();
+        return configuration.parts().consensus().factory(ConsensusFactory.class);
     }
 
     public Consensus create(StorageBackend storage, PeerTransport peers, Consumer<WriteAheadLog> onLogOpened) {

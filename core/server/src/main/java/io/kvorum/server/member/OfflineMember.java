@@ -65,7 +65,7 @@ public final class OfflineMember implements StoppedMember {
 
     @Override
     public ConsensusFactory consensus() {
-        return (ConsensusFactory) configuration.parts().consensus().factory();
+        return configuration.parts().consensus().factory(ConsensusFactory.class);
     }
 
     @Override

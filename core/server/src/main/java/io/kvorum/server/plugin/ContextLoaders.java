@@ -1,5 +1,6 @@
 package io.kvorum.server.plugin;
 
+import io.kvorum.spi.consensus.EntryReader;
 import io.kvorum.spi.interceptor.Call;
 import io.kvorum.spi.peer.PeerChannel;
 import io.kvorum.spi.peer.PeerReceiver;
@@ -133,6 +134,9 @@ public final class ContextLoaders {
         private Object wrap(Class<?> type, Object result) {
             if (result instanceof Optional<?> optional && optional.orElse(null) instanceof StorageImages images) {
                 return Optional.of(proxy(StorageImages.class, images, owner, caller));
+            }
+            if (result instanceof Optional<?> optional && optional.orElse(null) instanceof EntryReader reader) {
+                return Optional.of(proxy(EntryReader.class, reader, owner, caller));
             }
             return PASSED.contains(type) ? proxy(type, result, owner, caller) : result;
         }

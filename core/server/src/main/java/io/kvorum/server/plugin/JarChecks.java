@@ -2,6 +2,7 @@ package io.kvorum.server.plugin;
 
 import io.kvorum.spi.ComponentException;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -27,6 +28,26 @@ final class JarChecks {
                     : "check the file and its permissions";
             throw new ComponentException("cannot read " + jar + " (" + failure.getMessage() + "); " + remedy, failure);
         }
+    }
+
+    /** Finds a plug-in's jar that fails verification. Called only after a failure, because a jar that is never used does no harm. */
+    static Optional<ComponentException> invalidSignature(ClassLoader loader) {
+        for (Path jar :
+                loader instanceof PluginClassLoader plugin ? plugin.files().jars() : List.<Path>of()) {
+            try (JarFile file = new JarFile(jar.toFile())) {
+                for (JarEntry entry : file.stream().toList()) {
+                    file.getInputStream(entry).transferTo(OutputStream.nullOutputStream());
+                }
+            } catch (SecurityException invalid) {
+                return Optional.of(new ComponentException(
+                        "the signature of " + jar + " is invalid (" + invalid.getMessage()
+                                + "); if it is a fat jar, remove the signature files META-INF/*.SF, *.DSA, *.RSA and *.EC",
+                        invalid));
+            } catch (IOException ignored) {
+                // The original failure is reported.
+            }
+        }
+        return Optional.empty();
     }
 
     /** @throws ComponentException if two jars that are not identical contain this class */

@@ -30,7 +30,7 @@ final class JdbcDrivers {
             try {
                 drivers.forEachRemaining(driver -> {});
                 return;
-            } catch (ServiceConfigurationError | LinkageError broken) {
+            } catch (ServiceConfigurationError | LinkageError | SecurityException broken) {
                 LoggerFactory.getLogger(JdbcDrivers.class).warn("cannot load a JDBC driver: {}", broken.toString());
             }
         }

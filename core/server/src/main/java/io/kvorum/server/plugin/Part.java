@@ -3,6 +3,7 @@ package io.kvorum.server.plugin;
 import io.kvorum.spi.ComponentException;
 import io.kvorum.spi.ComponentFactory;
 import io.kvorum.spi.config.ConfigKey;
+import java.util.List;
 import java.util.function.Supplier;
 
 /**
@@ -21,15 +22,34 @@ public record Part(Port port, ComponentFactory<?, ?> factory, String plugin) {
      * @throws ComponentException if classes are missing or do not fit together; names the plug-in and its jar
      */
     public <T> T call(Supplier<T> work) {
-        return PluginCode.call(
-                factory.getClass().getClassLoader(),
-                () -> "the " + port.words() + " \"" + name() + "\" of plug-in " + origin(),
-                work);
+        return PluginCode.call(factory.getClass().getClassLoader(), this::description, work);
     }
 
     /** Like {@link #call}, and all later calls of the result have that context class loader too. */
     public <T> T create(Class<T> type, Supplier<T> work) {
         return ContextLoaders.bind(type, call(work), factory.getClass().getClassLoader());
+    }
+
+    /** The factory, whose methods run with the plug-in's context class loader. */
+    public <F> F factory(Class<F> type) {
+        return ContextLoaders.bind(type, type.cast(factory));
+    }
+
+    /** The settings of this part. */
+    public List<ConfigKey<?>> configKeys() {
+        return call(factory::configKeys);
+    }
+
+    /** Like {@link #run}, for work with the part's settings. Any exception names the plug-in's jar. */
+    public void configure(Runnable work) {
+        PluginCode.load(factory.getClass(), description(), () -> {
+            work.run();
+            return null;
+        });
+    }
+
+    private String description() {
+        return "the " + port.words() + " \"" + name() + "\" of plug-in " + origin();
     }
 
     /** Prepares an object of the server for this part, whose callbacks then have its context class loader. */

@@ -23,8 +23,25 @@ final class PluginCode {
             return work.get();
         } catch (LinkageError | ServiceConfigurationError | ClassCastException broken) {
             throw new ComponentException(who.get() + " cannot be used: " + Misfit.reason(broken, loader), broken);
+        } catch (SecurityException denied) {
+            throw JarChecks.invalidSignature(loader).orElseThrow(() -> denied);
         } finally {
             ContextLoaders.swap(before);
+        }
+    }
+
+    /** Like {@link #call}, while a plug-in is loaded or configured: every failure then names the jar of {@code type}. */
+    static <T> T load(Class<?> type, String who, Supplier<T> work) {
+        String jar = JarOf.name(type);
+        String named = who.contains(jar) ? who : who + " (" + jar + ")";
+        try {
+            return call(type.getClassLoader(), () -> named, work);
+        } catch (Throwable failure) {
+            if (failure instanceof ComponentException known
+                    && String.valueOf(known.getMessage()).contains(jar)) {
+                throw known;
+            }
+            throw new ComponentException(named + " cannot be used: " + failure, failure);
         }
     }
 }

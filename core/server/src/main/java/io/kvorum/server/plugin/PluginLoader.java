@@ -58,14 +58,14 @@ public final class PluginLoader {
             PluginClassLoader loader = new PluginClassLoader(entry, server, Optional.of(service));
             if (loader.declares(service.getName())) {
                 registerDrivers(loader, server);
-                found.addAll(PluginCode.call(
-                        loader, () -> "the plug-in in " + entry.path(), () -> instantiate(service, loader)));
+                String who = "the plug-in in " + entry.path();
+                found.addAll(PluginCode.call(loader, () -> who, () -> instantiate(service, loader, who)));
             }
         }
         return found;
     }
 
-    private static <T> List<T> instantiate(Class<T> service, ClassLoader loader) {
+    private static <T> List<T> instantiate(Class<T> service, ClassLoader loader, String who) {
         Stream<Provider<T>> providers = ServiceLoader.load(service, loader).stream();
         if (loader instanceof PluginClassLoader plugin) {
             // On the module path, ServiceLoader also finds the server's providers.
@@ -74,7 +74,9 @@ public final class PluginLoader {
                     .peek(provider -> JarChecks.requireOneVersion(
                             provider.type(), plugin.files().jars()));
         }
-        return providers.map(Provider::get).toList();
+        return providers
+                .map(provider -> PluginCode.load(provider.type(), who, provider::get))
+                .toList();
     }
 
     private static void registerDrivers(PluginClassLoader loader, ClassLoader server) {
@@ -90,9 +92,10 @@ public final class PluginLoader {
         registerDrivers(loader, server);
         List<KvorumPlugin> found = loadServices(loader, entry.path().toString());
         if (found.isEmpty()) {
-            throw new ComponentException(
-                    entry.path() + " is in the plug-in directory but declares no plug-in in META-INF/services/"
-                            + KvorumPlugin.class.getName());
+            throw JarChecks.invalidSignature(loader)
+                    .orElseGet(() -> new ComponentException(
+                            entry.path() + " is in the plug-in directory but declares no plug-in in META-INF/services/"
+                                    + KvorumPlugin.class.getName()));
         }
         JarChecks.warnOfOtherVersions(entry.jars(), loader);
         return found;
@@ -100,11 +103,17 @@ public final class PluginLoader {
 
     /** Parts are asked for as well: a class that is missing shows here, and not when one of them is chosen. */
     private static List<KvorumPlugin> loadServices(ClassLoader loader, String place) {
-        return PluginCode.call(loader, () -> "the plug-in in " + place, () -> {
-            List<KvorumPlugin> plugins = instantiate(KvorumPlugin.class, loader);
+        String who = "the plug-in in " + place;
+        return PluginCode.call(loader, () -> who, () -> {
+            List<KvorumPlugin> plugins = instantiate(KvorumPlugin.class, loader, who);
             for (KvorumPlugin plugin : plugins) {
                 for (Port port : Port.values()) {
-                    port.factoriesOf(plugin).forEach(ComponentFactory::configKeys);
+                    PluginCode.load(
+                            plugin.getClass(),
+                            who,
+                            () -> port.factoriesOf(plugin).stream()
+                                    .map(ComponentFactory::configKeys)
+                                    .toList());
                 }
             }
             return plugins;

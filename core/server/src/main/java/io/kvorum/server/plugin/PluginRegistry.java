@@ -32,10 +32,8 @@ public final class PluginRegistry {
             parts.put(port, new TreeMap<>());
         }
         for (KvorumPlugin plugin : plugins) {
-            PluginCode.call(
-                    plugin.getClass().getClassLoader(),
-                    () -> "the plug-in " + plugin.getClass().getName(),
-                    () -> {
+            PluginCode.load(
+                    plugin.getClass(), "the plug-in " + plugin.getClass().getName(), () -> {
                         addPartsOf(plugin, parts);
                         return plugin;
                     });

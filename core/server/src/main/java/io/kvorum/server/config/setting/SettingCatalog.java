@@ -21,7 +21,7 @@ public final class SettingCatalog {
     public SettingCatalog(SettingTable table, PluginRegistry registry) {
         this.table = table;
         for (Part part : registry.parts()) {
-            for (ConfigKey<?> key : part.factory().configKeys()) {
+            for (ConfigKey<?> key : part.configKeys()) {
                 partKeys.computeIfAbsent(part.settingName(key), absent -> new ArrayList<>())
                         .add(new PartKey(part, key));
             }

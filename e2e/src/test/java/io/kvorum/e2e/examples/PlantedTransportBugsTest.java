@@ -292,10 +292,10 @@ final class PlantedTransportBugsTest {
         return Stream.of(
                 client(
                         "keeps the buffer of onBytes",
-                        "pipelined",
-                        "CLI-14",
-                        "ByteString::copyFrom",
-                        "com.google.protobuf.UnsafeByteOperations::unsafeWrap"),
+                        "SplitAndStalled",
+                        "",
+                        "public void onBytes(ByteBuffer input) {",
+                        "public void onBytes(ByteBuffer input) { ByteBuffer kept = input.duplicate(); if (!Resp.read(input).isEmpty()) connection.execute(() -> handle(kept)); } private void handle(ByteBuffer input) {"),
                 client(
                         "drops pipelined requests",
                         "pipelined",

@@ -86,9 +86,11 @@ final class PluginFolderTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"Manifest-Version: 1.0\n", "Manifest-Version: 1.0\nMulti-Release: true\n"})
-    void aFatJarWithTheSignatureOfALibraryIsNamedWithTheRemedy(String manifest) throws Exception {
-        Path jar = withForeignSignature(guard(), manifest).write(folder.resolve("fat.jar"));
+    @ValueSource(strings = {"META-INF/LICENSE", "META-INF/INDEX.LIST"})
+    void aFatJarWithTheSignatureOfALibraryIsNamedWithTheRemedy(String otherFile) throws Exception {
+        // With an index, Java 17 skips the jar instead of throwing.
+        Path jar = withForeignSignature(guard().text(otherFile, "JarIndex-Version: 1.0\n"))
+                .write(folder.resolve("fat.jar"));
 
         assertThatThrownBy(() -> Jars.load(folder))
                 .hasMessageContainingAll(jar.toString(), "remove the signature files")
@@ -98,8 +100,8 @@ final class PluginFolderTest {
     @Test
     void aLibraryWithAnInvalidSignatureIsNamedOnlyWhenItIsUsed() throws Exception {
         guard().write(folder.resolve("guard/guard.jar"));
-        Path library = withForeignSignature(new Jars().type(AbsentLibrary.class), "Manifest-Version: 1.0\n")
-                .write(folder.resolve("guard/library.jar"));
+        Path library =
+                withForeignSignature(new Jars().type(AbsentLibrary.class)).write(folder.resolve("guard/library.jar"));
         Part part = PluginRegistry.of(Jars.load(folder)).parts().get(0);
 
         assertThatThrownBy(() -> part.call(
@@ -174,7 +176,7 @@ final class PluginFolderTest {
     }
 
     /** As Maven Shade leaves it without a filter. */
-    private static Jars withForeignSignature(Jars jar, String manifest) throws Exception {
+    private static Jars withForeignSignature(Jars jar) throws Exception {
         try (JarFile signed = new JarFile(signedJar().toFile(), false)) {
             for (JarEntry entry : Collections.list(signed.entries())) {
                 if (entry.getName().matches("META-INF/\\w+\\.(SF|DSA|RSA)")) {
@@ -182,7 +184,7 @@ final class PluginFolderTest {
                 }
             }
         }
-        return jar.text(JarFile.MANIFEST_NAME, manifest);
+        return jar.text(JarFile.MANIFEST_NAME, "Manifest-Version: 1.0\n");
     }
 
     private static Path signedJar() throws Exception {

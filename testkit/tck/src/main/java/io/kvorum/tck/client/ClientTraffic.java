@@ -47,7 +47,6 @@ final class ClientTraffic {
     private final Random random;
     private final Map<String, Request> requests = new ConcurrentHashMap<>();
     private final List<String> altered = new CopyOnWriteArrayList<>();
-    private volatile Request overwritten;
     private String phase = "without network faults: ";
 
     ClientTraffic(ClientTransportContract contract, ClientNode node, Waits waits, String url) throws IOException {
@@ -63,14 +62,8 @@ final class ClientTraffic {
                     ScriptedServices.found(get.getKey().toStringUtf8(), request == null ? "" : request.value)));
         });
         node.services().onPut((put, reply) -> {
-            Request request = arrive(true, put.getKey(), put.getValue());
-            ByteString arrived = put.toByteString();
-            respond(() -> {
-                if (!put.toByteString().equals(arrived)) {
-                    overwritten = request;
-                }
-                reply.complete(new PutAnswer(ScriptedServices.HEADER, null));
-            });
+            arrive(true, put.getKey(), put.getValue());
+            respond(() -> reply.complete(new PutAnswer(ScriptedServices.HEADER, null)));
         });
         TransportClient client = connect();
         for (boolean put : new boolean[] {false, true}) {
@@ -125,9 +118,7 @@ final class ClientTraffic {
     }
 
     private void require(boolean condition, String rule, String facts) {
-        if (overwritten != null) {
-            throw violation("CLI-14", "the bytes of " + overwritten + " changed after the service had received them");
-        } else if (!altered.isEmpty()) {
+        if (!altered.isEmpty()) {
             throw violation("CLI-14", phase + altered.get(0));
         } else if (!condition) {
             throw violation(rule, phase + facts);

@@ -103,7 +103,12 @@ final class PluginFolderTest {
         Path library =
                 withForeignSignature(new Jars().type(AbsentLibrary.class)).write(folder.resolve("guard/library.jar"));
         Part part = PluginRegistry.of(Jars.load(folder)).parts().get(0);
+        SecurityException own = new SecurityException("wrong password");
 
+        assertThatThrownBy(() -> part.run(() -> {
+                    throw own;
+                }))
+                .isSameAs(own);
         assertThatThrownBy(() -> part.call(
                         () -> Class.forName(part.factory().getClass().getModule(), AbsentLibrary.class.getName())))
                 .hasMessageContainingAll(library.toString(), "remove the signature files");

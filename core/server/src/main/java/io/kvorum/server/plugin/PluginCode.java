@@ -3,6 +3,7 @@ package io.kvorum.server.plugin;
 import io.kvorum.spi.ComponentException;
 import java.util.ServiceConfigurationError;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Calls of a plug-in's code while the server starts. Libraries look for classes and services by the thread's context class
@@ -24,7 +25,10 @@ final class PluginCode {
         } catch (LinkageError | ServiceConfigurationError | ClassCastException broken) {
             throw new ComponentException(who.get() + " cannot be used: " + Misfit.reason(broken, loader), broken);
         } catch (SecurityException denied) {
-            throw JarChecks.invalidSignature(loader).orElseThrow(() -> denied);
+            // Reading all jars is too slow for a plug-in's own exception, which may reject a client.
+            boolean byVerifier = Stream.of(denied.getStackTrace())
+                    .anyMatch(frame -> frame.getClassName().equals("java.util.jar.JarVerifier"));
+            throw byVerifier ? JarChecks.invalidSignature(loader).orElseThrow(() -> denied) : denied;
         } finally {
             ContextLoaders.swap(before);
         }

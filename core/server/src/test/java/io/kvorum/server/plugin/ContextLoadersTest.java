@@ -77,7 +77,7 @@ final class ContextLoadersTest {
         Consensus consensus = implement(Consensus.class, (self, method, arguments) -> callbacks.add(arguments[2]));
 
         ContextLoaders.bind(Consensus.class, consensus, plugin)
-                .propose(Bytes.EMPTY, ProposalKind.values()[0], idle(ProposalListener.class));
+                .propose(Bytes.EMPTY, ProposalKind.CLIENT, idle(ProposalListener.class));
 
         assertThat(callbacks.get(0) instanceof ProposalListener).isTrue();
     }

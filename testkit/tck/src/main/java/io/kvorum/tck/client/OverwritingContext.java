@@ -1,5 +1,6 @@
 package io.kvorum.tck.client;
 
+import io.kvorum.api.RequestContext;
 import io.kvorum.api.error.KvorumException;
 import io.kvorum.spi.client.ClientTransport;
 import io.kvorum.spi.client.ClientTransportContext;
@@ -8,9 +9,11 @@ import io.kvorum.spi.client.ConnectionHandler;
 import io.kvorum.spi.client.Endpoint;
 import io.kvorum.spi.client.ListenUrls;
 import io.kvorum.spi.runtime.NodeRuntime;
+import io.kvorum.spi.tls.TlsIdentity;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -20,6 +23,16 @@ record OverwritingContext(FixedClientContext fixed, NodeRuntime runtime, List<En
     @Override
     public <T> T shared(Class<T> type, Supplier<T> supplier) {
         return fixed.shared(type, supplier);
+    }
+
+    @Override
+    public Optional<TlsIdentity> tls() {
+        return fixed.tls();
+    }
+
+    @Override
+    public RequestContext withOwnIdentity(RequestContext call) {
+        return fixed.withOwnIdentity(call);
     }
 
     @Override

@@ -291,6 +291,12 @@ final class PlantedTransportBugsTest {
     Stream<DynamicTest> clients() {
         return Stream.of(
                 client(
+                        "keeps the buffer of onBytes",
+                        "SplitAndStalled",
+                        "",
+                        "public void onBytes(ByteBuffer input) {",
+                        "public void onBytes(ByteBuffer input) { ByteBuffer kept = input.duplicate(); if (!Resp.read(input).isEmpty()) connection.execute(() -> handle(kept)); } private void handle(ByteBuffer input) {"),
+                client(
                         "drops pipelined requests",
                         "pipelined",
                         "CLI-15",

@@ -1,5 +1,6 @@
 package io.kvorum.server.plugin;
 
+import io.kvorum.spi.consensus.EntryReader;
 import io.kvorum.spi.interceptor.Call;
 import io.kvorum.spi.peer.PeerChannel;
 import io.kvorum.spi.peer.PeerReceiver;
@@ -14,8 +15,10 @@ import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
 /**
@@ -64,24 +67,44 @@ public final class ContextLoaders {
     }
 
     static void run(ClassLoader loader, Runnable task) {
-        Thread thread = Thread.currentThread();
-        ClassLoader before = thread.getContextClassLoader();
-        thread.setContextClassLoader(loader);
+        ClassLoader before = swap(loader);
         try {
             task.run();
         } finally {
-            thread.setContextClassLoader(before);
+            swap(before);
         }
     }
 
-    private static Object proxy(Class<?> type, Object target, ClassLoader owner, ClassLoader caller) {
-        return target == null
-                ? null
-                : Proxy.newProxyInstance(SERVER, new Class<?>[] {type}, new Crossing(target, owner, caller));
+    /** Sets the current thread's context class loader, and returns the previous one. */
+    static ClassLoader swap(ClassLoader loader) {
+        Thread thread = Thread.currentThread();
+        ClassLoader before = thread.getContextClassLoader();
+        try {
+            if (loader != before) {
+                thread.setContextClassLoader(loader);
+            }
+        } catch (SecurityException ignored) {
+            // Some threads of the JDK, such as those that complete asynchronous I/O, keep their own loader.
+        }
+        return before;
     }
 
-    /** Calls {@code target} with its owner's class loader. Results belong to the owner too, and arguments to the caller. */
-    private record Crossing(Object target, ClassLoader owner, ClassLoader caller) implements InvocationHandler {
+    private static Object proxy(Class<?> type, Object target, ClassLoader owner, ClassLoader caller) {
+        // A consensus tests whether the server's callback is a ProposalListener.
+        if (target == null || (type == Consumer.class && owner == SERVER)) {
+            return target;
+        }
+        Crossing crossing = new Crossing(target, owner, caller, new ConcurrentHashMap<>());
+        return Proxy.newProxyInstance(SERVER, new Class<?>[] {type}, crossing);
+    }
+
+    /**
+     * Calls {@code target} with its owner's class loader. Results belong to the owner too, and arguments to the caller.
+     *
+     * @param channels a peer transport's channels by name, because each must always be the same object
+     */
+    private record Crossing(Object target, ClassLoader owner, ClassLoader caller, Map<Object, Object> channels)
+            implements InvocationHandler {
         @Override
         public Object invoke(Object proxy, Method method, Object[] arguments) throws Throwable {
             if (arguments != null) {
@@ -95,21 +118,25 @@ public final class ContextLoaders {
                     }
                 }
             }
-            Thread thread = Thread.currentThread();
-            ClassLoader before = thread.getContextClassLoader();
-            thread.setContextClassLoader(owner);
+            ClassLoader before = swap(owner);
             try {
-                return wrap(method.getReturnType(), method.invoke(target, arguments));
+                Object result = wrap(method.getReturnType(), method.invoke(target, arguments));
+                return method.getReturnType() == PeerChannel.class
+                        ? channels.computeIfAbsent(arguments[0], name -> result)
+                        : result;
             } catch (InvocationTargetException failure) {
                 throw failure.getCause();
             } finally {
-                thread.setContextClassLoader(before);
+                swap(before);
             }
         }
 
         private Object wrap(Class<?> type, Object result) {
             if (result instanceof Optional<?> optional && optional.orElse(null) instanceof StorageImages images) {
                 return Optional.of(proxy(StorageImages.class, images, owner, caller));
+            }
+            if (result instanceof Optional<?> optional && optional.orElse(null) instanceof EntryReader reader) {
+                return Optional.of(proxy(EntryReader.class, reader, owner, caller));
             }
             return PASSED.contains(type) ? proxy(type, result, owner, caller) : result;
         }

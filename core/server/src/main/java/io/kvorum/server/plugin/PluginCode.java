@@ -3,6 +3,7 @@ package io.kvorum.server.plugin;
 import io.kvorum.spi.ComponentException;
 import java.util.ServiceConfigurationError;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Calls of a plug-in's code while the server starts. Libraries look for classes and services by the thread's context class
@@ -18,15 +19,33 @@ final class PluginCode {
      * @throws ComponentException if classes are missing, or do not fit together
      */
     static <T> T call(ClassLoader loader, Supplier<String> who, Supplier<T> work) {
-        Thread thread = Thread.currentThread();
-        ClassLoader before = thread.getContextClassLoader();
-        thread.setContextClassLoader(loader);
+        ClassLoader before = ContextLoaders.swap(loader);
         try {
             return work.get();
         } catch (LinkageError | ServiceConfigurationError | ClassCastException broken) {
             throw new ComponentException(who.get() + " cannot be used: " + Misfit.reason(broken, loader), broken);
+        } catch (SecurityException denied) {
+            // Reading all jars is too slow for a plug-in's own exception, which may reject a client.
+            boolean byVerifier = Stream.of(denied.getStackTrace())
+                    .anyMatch(frame -> frame.getClassName().equals("java.util.jar.JarVerifier"));
+            throw byVerifier ? JarChecks.invalidSignature(loader).orElseThrow(() -> denied) : denied;
         } finally {
-            thread.setContextClassLoader(before);
+            ContextLoaders.swap(before);
+        }
+    }
+
+    /** Like {@link #call}, while a plug-in is loaded or configured: every failure then names the jar of {@code type}. */
+    static <T> T load(Class<?> type, String who, Supplier<T> work) {
+        String jar = JarOf.name(type);
+        String named = who.contains(jar) ? who : who + " (" + jar + ")";
+        try {
+            return call(type.getClassLoader(), () -> named, work);
+        } catch (Throwable failure) {
+            if (failure instanceof ComponentException known
+                    && String.valueOf(known.getMessage()).contains(jar)) {
+                throw known;
+            }
+            throw new ComponentException(named + " cannot be used: " + failure, failure);
         }
     }
 }

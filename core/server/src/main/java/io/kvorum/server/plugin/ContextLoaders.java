@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * Makes a plug-in's class loader the context class loader while the server's threads run its code, because libraries look up classes,
@@ -75,6 +76,15 @@ public final class ContextLoaders {
         }
     }
 
+    static <T> T call(ClassLoader loader, Supplier<T> work) {
+        ClassLoader before = swap(loader);
+        try {
+            return work.get();
+        } finally {
+            swap(before);
+        }
+    }
+
     /** Sets the current thread's context class loader, and returns the previous one. */
     static ClassLoader swap(ClassLoader loader) {
         Thread thread = Thread.currentThread();
@@ -93,6 +103,9 @@ public final class ContextLoaders {
         // A consensus tests whether the server's callback is a ProposalListener.
         if (target == null || (type == Consumer.class && owner == SERVER)) {
             return target;
+        }
+        if (type == RowCursor.class) {
+            return new BoundCursor((RowCursor) target, owner);
         }
         Crossing crossing = new Crossing(target, owner, caller, new ConcurrentHashMap<>());
         return Proxy.newProxyInstance(SERVER, new Class<?>[] {type}, crossing);

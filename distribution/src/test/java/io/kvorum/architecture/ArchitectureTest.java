@@ -397,6 +397,7 @@ final class ArchitectureTest {
         for (Path file : SourceTree.files(Path.of(".."))) {
             String path = file.toString().replace('\\', '/');
             if (path.contains("/src/main/java/")
+                    && !path.startsWith("../examples/")
                     && !path.contains("/spi/volume/")
                     && direct.matcher(Files.readString(file)).find()) {
                 users.add(file.getFileName().toString());

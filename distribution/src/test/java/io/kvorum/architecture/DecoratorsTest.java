@@ -46,9 +46,16 @@ final class DecoratorsTest {
 
     /** Classes and test classes of the modules on the class path. Other modules may still be compiling. */
     private static List<Path> compiled() {
-        return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
-                .map(entry -> Path.of(entry).toAbsolutePath().getParent())
-                .filter(parent -> parent != null && parent.endsWith("target"))
+        // A module's jar is on the class path from its own folder, or from the local repository.
+        List<String> jars = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+                .map(entry -> new File(entry).getName())
+                .filter(name -> name.endsWith(".jar"))
+                .toList();
+        Stream<Path> others = SourceTree.files(Path.of("..")).stream()
+                .filter(file -> file.endsWith("pom.xml"))
+                .map(pom -> pom.resolveSibling("target"))
+                .filter(target -> jars.stream().anyMatch(jar -> Files.exists(target.resolve(jar))));
+        return Stream.concat(Stream.of(Path.of("../distribution/target")), others)
                 .distinct()
                 .flatMap(target -> Stream.of(target.resolve("classes"), target.resolve("test-classes")))
                 .filter(Files::isDirectory)

@@ -1,10 +1,12 @@
 package io.kvorum.simulation.node;
 
 import io.kvorum.spi.config.Config;
+import io.kvorum.spi.config.ConfigKey;
 import io.kvorum.spi.storage.RescuedStorage;
 import io.kvorum.spi.storage.StorageBackend;
 import io.kvorum.spi.storage.StorageContext;
 import io.kvorum.spi.storage.StorageFactory;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -16,6 +18,11 @@ class ConfiguredStorage implements StorageFactory {
     ConfiguredStorage(StorageFactory factory, Map<String, String> settings) {
         this.factory = factory;
         this.config = RealStorage.config("storage", factory.configKeys(), settings);
+    }
+
+    @Override
+    public List<ConfigKey<?>> configKeys() {
+        return List.of();
     }
 
     @Override

@@ -31,6 +31,11 @@ final class RealStorage extends ConfiguredStorage {
     }
 
     @Override
+    public List<ConfigKey<?>> configKeys() {
+        return List.of();
+    }
+
+    @Override
     public StorageBackend create(Config none, StorageContext context) {
         return folder.open(
                 files -> super.create(

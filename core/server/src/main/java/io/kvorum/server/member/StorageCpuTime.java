@@ -130,6 +130,11 @@ public final class StorageCpuTime {
 
     private record TimedLane(Lane lane, TimedLanes timer) implements Lane {
         @Override
+        public void requireCurrent() {
+            lane.requireCurrent();
+        }
+
+        @Override
         public String name() {
             return lane.name();
         }

@@ -33,6 +33,11 @@ class WrongPeerTransportTest {
         private static final long CLUSTER = 0xc1;
 
         @Override
+        public boolean securesPeers() {
+            return right.securesPeers();
+        }
+
+        @Override
         public String name() {
             return "wrong";
         }

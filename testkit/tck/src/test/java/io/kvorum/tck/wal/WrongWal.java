@@ -40,6 +40,11 @@ final class WrongWal implements WriteAheadLog {
     }
 
     @Override
+    public long heapBytes() {
+        return log.heapBytes();
+    }
+
+    @Override
     public long append(byte type, Bytes... payload) {
         return switch (flaw) {
             case WAL_1_MIXES_WRITERS ->

@@ -4,7 +4,7 @@
 # A command that would change the machine needs a line in stand-ins.txt. The programs that are started here are not restricted.
 export -n BASH_ENV
 shopt -s extglob
-EXECIGNORE='!(*/@(kvorum|kvorumctl|kvorumutl|etcdctl|etcdutl|curl|openssl|promtool|kubeadm|java|jcmd|python3|taskset|timeout'
+EXECIGNORE='!(*/@(kvorum|kvorumctl|kvorumutl|etcdctl|etcdutl|curl|redis-cli|openssl|promtool|kubeadm|java|jcmd|python3|taskset|timeout'
 EXECIGNORE+='|cat|cp|cut|date|grep|head|mkdir|mkfifo|mv|sed|sleep|tail|tr))'
 
 # The functions below are for stand-ins.txt.

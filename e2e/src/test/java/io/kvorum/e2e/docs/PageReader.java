@@ -32,8 +32,9 @@ final class PageReader implements AutoCloseable {
             Pattern.compile("(?<=(?:localhost|127\\.0\\.\\d\\.\\d{1,3}|0\\.0\\.0\\.0):)\\d{4,5}");
     private static final String CLIENTS = "2379";
 
-    /** Pages whose later commands need what this program makes first. */
-    private static final Map<String, String> NEEDED = Map.of("docs/kubernetes.md", "kubeadm");
+    /** Pages whose commands need this program, or what it makes. */
+    private static final Map<String, String> NEEDED =
+            Map.of("docs/kubernetes.md", "kubeadm", "examples/README.md", "redis-cli");
 
     private static final Path PRELUDE =
             StandIns.FILE.resolveSibling("prelude.sh").toAbsolutePath();
@@ -55,6 +56,7 @@ final class PageReader implements AutoCloseable {
             Files.createDirectory(directory);
             // What a clone has, and what the unpacked archive has.
             link("docs", ROOT.resolve("docs"));
+            link("examples", ROOT.resolve("examples"));
             link("bin", home().resolve("bin"));
             link("conf", home().resolve("conf"));
             link("lib", home().resolve("lib"));

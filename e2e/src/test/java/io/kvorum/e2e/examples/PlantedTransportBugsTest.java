@@ -393,7 +393,7 @@ final class PlantedTransportBugsTest {
         try (Stream<Path> files = Files.find(
                 EXAMPLES,
                 Integer.MAX_VALUE,
-                (file, attributes) -> file.getParent().endsWith(example.folder))) {
+                (file, attributes) -> file.endsWith(example.folder + "/" + file.getFileName()))) {
             for (Path file : files.filter(each -> each.getFileName().toString().matches(example.files))
                     .toList()) {
                 String source = Files.readString(file)

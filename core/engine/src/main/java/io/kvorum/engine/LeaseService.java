@@ -17,6 +17,7 @@ import io.kvorum.api.rpc.Need;
 import io.kvorum.engine.admission.Proposals;
 import io.kvorum.engine.auth.Callers;
 import io.kvorum.engine.call.Identification;
+import io.kvorum.engine.call.KnownContext;
 import io.kvorum.engine.call.Refusals;
 import io.kvorum.engine.call.Routes;
 import io.kvorum.engine.lease.LeaseReads;
@@ -73,7 +74,8 @@ record LeaseService(
     }
 
     private KeepAliveStream keepAlive(RequestContext context, Sink<LeaseKeepAliveResponse> sink) {
-        return reads.keepAlive(context.memory(), lease -> requireWrite(context, lease), sink);
+        RequestContext known = KnownContext.forLongCall(callers, context);
+        return reads.keepAlive(context.memory(), lease -> requireWrite(known, lease), sink);
     }
 
     /** For each renewal, as a stream may live longer than its caller's rights (R226). */

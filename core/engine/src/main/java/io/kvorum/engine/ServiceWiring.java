@@ -24,6 +24,7 @@ import io.kvorum.engine.call.Routes;
 import io.kvorum.engine.call.Validation;
 import io.kvorum.engine.election.ElectionService;
 import io.kvorum.engine.election.LockService;
+import io.kvorum.engine.election.QueueAccess;
 import io.kvorum.engine.health.HealthReports;
 import io.kvorum.engine.health.Monitoring;
 import io.kvorum.engine.lease.LeaseAnswers;
@@ -110,12 +111,14 @@ record ServiceWiring(
     }
 
     /** The inner calls of locks and elections check the caller, and fail with the status Unknown (R368). */
-    private static Routes recipes(Services data) {
+    private Routes recipes(Services data) {
         Kv kv = data.find(Kv.class).orElseThrow();
         Lease lease = data.find(Lease.class).orElseThrow();
         Watch watch = data.find(Watch.class).orElseThrow();
         Routes routes = new Routes();
-        for (Object recipe : List.of(new LockService(kv, lease, watch), new ElectionService(kv, lease, watch))) {
+        QueueAccess access = new QueueAccess(identification(), core.proposals);
+        for (Object recipe :
+                List.of(new LockService(kv, lease, watch, access), new ElectionService(kv, lease, watch, access))) {
             EtcdRpcs.ALL.stream()
                     .filter(rpc -> rpc.service().isInstance(recipe))
                     .forEach(rpc -> routes.bind(rpc, recipe).credentials(Route.Credentials.IGNORED));

@@ -158,6 +158,9 @@ public final class Callers {
         }
         KnownCaller known = KnownCaller.in(context);
         if (known != null) {
+            if (known.renewsToken) {
+                context.token().map(RememberedToken::parse).ifPresent(token -> tokens.userOf(token.digest()));
+            }
             return known.at(view, clock.wallMilliseconds());
         }
         Caller outsider = outside == null ? null : outsideCaller(context, view);
@@ -178,6 +181,22 @@ public final class Callers {
                 .filter(name -> !KnownCaller.isService(name))
                 .map(name -> new Caller(name, view.revision()))
                 .orElse(Caller.ANONYMOUS);
+    }
+
+    /**
+     * Keeps the caller of a long call beyond the expiry of a token that this cluster has issued. Null if each step checks the
+     * credential itself, because it is of another kind or is invalid.
+     */
+    public KnownCaller forLongCall(RequestContext context) {
+        if (!areAsked() || KnownCaller.in(context) != null || (outside != null && outsideCredential(context) != null)) {
+            return null;
+        }
+        try {
+            KnownCaller known = KnownCaller.keep(this, context, identify(context));
+            return known == null ? null : known.renewingToken();
+        } catch (KvorumException invalidToken) {
+            return null;
+        }
     }
 
     /** Whether the call has a transport's identity although that user does not exist. */

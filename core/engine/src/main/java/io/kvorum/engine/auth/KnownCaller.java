@@ -10,7 +10,7 @@ import io.kvorum.state.access.Caller;
 import java.util.function.BiConsumer;
 
 /**
- * An identity that this member vouches for instead of a credential: the caller of a plug-in's service, the service itself, or a transport. It travels
+ * An identity that this member vouches for instead of a credential: the caller of a long call or of a plug-in's service, the service itself, or a transport. It travels
  * only in a {@link Carrier}, which only the server creates.
  */
 public final class KnownCaller {
@@ -31,21 +31,26 @@ public final class KnownCaller {
     /** Wall-clock time. */
     final long expiresMilliseconds;
 
+    /** Whether each step counts as a use of the call's simple token, which the client may still need for other calls (R215). */
+    final boolean renewsToken;
+
     private final boolean transport;
 
     /** Null unless this is a plug-in's own identity. */
     private final BiConsumer<String, KvorumException> onDenied;
 
     private KnownCaller(Caller caller, ByteString passwordHash, long expiresMilliseconds) {
-        this(caller, passwordHash, expiresMilliseconds, false, null);
+        this(caller, passwordHash, expiresMilliseconds, false, false, null);
     }
 
     private KnownCaller(
             Caller caller,
             ByteString passwordHash,
             long expiresMilliseconds,
+            boolean renewsToken,
             boolean transport,
             BiConsumer<String, KvorumException> onDenied) {
+        this.renewsToken = renewsToken;
         this.transport = transport;
         this.onDenied = onDenied;
         this.caller = caller;
@@ -55,7 +60,7 @@ public final class KnownCaller {
 
     /** The identity for a service's own work. Its commands are those of any local user, so every release can apply them. */
     public static KnownCaller ofService(String service, BiConsumer<String, KvorumException> onDenied) {
-        return new KnownCaller(new Caller(SERVICE_PREFIX + service, 0), null, Long.MAX_VALUE, false, onDenied);
+        return new KnownCaller(new Caller(SERVICE_PREFIX + service, 0), null, Long.MAX_VALUE, false, false, onDenied);
     }
 
     /**
@@ -66,7 +71,7 @@ public final class KnownCaller {
      */
     public static KnownCaller ofTransport(String transport, BiConsumer<String, KvorumException> onDenied) {
         return new KnownCaller(
-                new Caller(SERVICE_PREFIX + "transport/" + transport, 0), null, Long.MAX_VALUE, true, onDenied);
+                new Caller(SERVICE_PREFIX + "transport/" + transport, 0), null, Long.MAX_VALUE, false, true, onDenied);
     }
 
     /** Whether a call has a transport's identity. */
@@ -106,6 +111,10 @@ public final class KnownCaller {
         return user == null || context.token().isEmpty() || caller.authRevision() != view.revision()
                 ? null
                 : new KnownCaller(caller, user.getPassword(), Long.MAX_VALUE);
+    }
+
+    KnownCaller renewingToken() {
+        return new KnownCaller(caller, passwordHash, expiresMilliseconds, true, transport, onDenied);
     }
 
     /** Null if the context carries none. */

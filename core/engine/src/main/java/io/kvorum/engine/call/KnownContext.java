@@ -2,6 +2,7 @@ package io.kvorum.engine.call;
 
 import io.kvorum.api.CancelActions;
 import io.kvorum.api.RequestContext;
+import io.kvorum.engine.auth.Callers;
 import io.kvorum.engine.auth.KnownCaller;
 
 /** A context whose calls have the identity of a {@link KnownCaller}. */
@@ -11,6 +12,12 @@ public final class KnownContext extends ForwardingContext {
     public KnownContext(RequestContext wrapped, KnownCaller caller) {
         super(wrapped, new CancelActions());
         this.caller = caller;
+    }
+
+    /** The context for the later steps of a call whose credential has been resolved; see {@link Callers#forLongCall}. */
+    public static RequestContext forLongCall(Callers callers, RequestContext call) {
+        KnownCaller caller = callers.forLongCall(call);
+        return caller == null ? call : new KnownContext(call, caller);
     }
 
     @Override

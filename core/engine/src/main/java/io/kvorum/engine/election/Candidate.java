@@ -124,7 +124,7 @@ final class Candidate {
 
     private void leave() {
         // Nobody would know that this key has come to its turn.
-        keys.leave(new CleanupContext(caller), place, Reply.of(left -> {}, unanswered -> {}));
+        keys.access().evict(caller, place);
     }
 
     private void awaitOlder() {

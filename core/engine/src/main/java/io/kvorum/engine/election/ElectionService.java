@@ -19,6 +19,7 @@ import io.kvorum.api.v3electionpb.ProclaimRequest;
 import io.kvorum.api.v3electionpb.ProclaimResponse;
 import io.kvorum.api.v3electionpb.ResignRequest;
 import io.kvorum.api.v3electionpb.ResignResponse;
+import io.kvorum.engine.call.Refusals;
 import java.util.Optional;
 
 /** Elections among clients (R370-R377). */
@@ -27,13 +28,17 @@ public final class ElectionService implements Election {
 
     private final QueueKeys keys;
 
-    public ElectionService(Kv kv, Lease lease, Watch watch) {
-        this.keys = new QueueKeys(kv, lease, watch);
+    public ElectionService(Kv kv, Lease lease, Watch watch, QueueAccess access) {
+        this.keys = new QueueKeys(kv, lease, watch, access);
     }
 
     @Override
     public void campaign(RequestContext context, CampaignRequest request, Reply<CampaignResponse> reply) {
         Reply<CampaignResponse> answer = Errors.plain(reply);
+        keys.access().authenticate(context, answer, known -> enter(known, request, answer));
+    }
+
+    private void enter(RequestContext context, CampaignRequest request, Reply<CampaignResponse> answer) {
         new Candidate(
                         keys,
                         context,
@@ -135,6 +140,8 @@ public final class ElectionService implements Election {
 
     @Override
     public void observe(RequestContext context, LeaderRequest request, Sink<LeaderResponse> sink) {
-        new Observer(keys, context, request.getName(), sink).start();
+        Reply<?> refusal = Errors.plain(Refusals.of(sink));
+        keys.access()
+                .authenticate(context, refusal, known -> new Observer(keys, known, request.getName(), sink).start());
     }
 }

@@ -23,13 +23,17 @@ import java.util.Optional;
 public final class LockService implements Lock {
     private final QueueKeys keys;
 
-    public LockService(Kv kv, Lease lease, Watch watch) {
-        this.keys = new QueueKeys(kv, lease, watch);
+    public LockService(Kv kv, Lease lease, Watch watch, QueueAccess access) {
+        this.keys = new QueueKeys(kv, lease, watch, access);
     }
 
     @Override
     public void lock(RequestContext context, LockRequest request, Reply<LockResponse> reply) {
         Reply<LockResponse> answer = Errors.plain(reply);
+        keys.access().authenticate(context, answer, known -> enter(known, request, answer));
+    }
+
+    private void enter(RequestContext context, LockRequest request, Reply<LockResponse> answer) {
         new Candidate(
                         keys,
                         context,
@@ -59,7 +63,10 @@ public final class LockService implements Lock {
                                         reply.complete(locked(found.getHeader(), place.key()));
                                     }
                                 },
-                                reply::fail));
+                                failure -> {
+                                    keys.access().evict(context, place);
+                                    reply.fail(failure);
+                                }));
     }
 
     private static LockResponse locked(ResponseHeader header, ByteString key) {

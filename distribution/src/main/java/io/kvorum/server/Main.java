@@ -89,7 +89,7 @@ public final class Main {
     /** Runs the process to its end, or to the point where only a signal ends it; gives the exit code (C84). */
     private static int run(String[] arguments, Map<String, String> environment) {
         try {
-            ProcessLogging.apply("info", requestsJson(arguments, environment), "default");
+            ProcessLogging.apply("info", Map.of(), requestsJson(arguments, environment), "default");
             warnOfInvalidUtf8(arguments, environment);
             warnOfRejectedCache();
             if (arguments.length > 0 && arguments[0].equals(RestoreCommand.NAME)) {
@@ -227,6 +227,7 @@ public final class Main {
     static Node start(Supervisor supervisor, Configuration configuration, SystemdNotice systemd, Runnable started) {
         ProcessLogging.apply(
                 configuration.get(LogSettings.LOG_LEVEL),
+                LogSettings.overrides(configuration.get(LogSettings.LOG_LEVEL_OVERRIDES)),
                 configuration.get(LogSettings.LOG_FORMAT).equals("json"),
                 configuration.get(LogSettings.LOG_OUTPUTS));
         configuration.warnings().forEach(logger()::warn);

@@ -1,6 +1,5 @@
 package io.kvorum.server.logging;
 
-import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.ILoggingEvent;
@@ -16,6 +15,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.TimeZone;
 import org.slf4j.LoggerFactory;
 import org.slf4j.bridge.SLF4JBridgeHandler;
@@ -23,7 +23,7 @@ import org.slf4j.bridge.SLF4JBridgeHandler;
 /**
  * Sets logging up in code, for a server process only: a program that embeds Kvorum logs as it likes.
  *
- * <p>Libraries log warnings and errors; what Kvorum logs is chosen by {@code --log-level}.
+ * <p>{@link LogLevels} decides what is logged.
  */
 public final class LogSetup {
     private LogSetup() {}
@@ -32,25 +32,17 @@ public final class LogSetup {
      * Replaces whatever logging was set up before.
      *
      * @param level as etcd names them
+     * @param overrides the levels of single loggers, by name
      * @param json one JSON object per line instead of lines for people
      * @param outputs {@code default}, {@code stderr}, {@code stdout}, or files, with commas
      * @throws ComponentException if an output cannot be used
      */
-    public static void apply(String level, boolean json, String outputs) {
+    public static void apply(String level, Map<String, String> overrides, boolean json, String outputs) {
         LoggerContext context = (LoggerContext) LoggerFactory.getILoggerFactory();
         List<OutputStream> streams = open(outputs);
         context.reset();
         Logger root = context.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME);
-        root.setLevel(Level.WARN);
-        // Netty warns with a stack of each client that left before its connection was set up, which is everyday life.
-        context.getLogger("io.netty.bootstrap.ServerBootstrap").setLevel(Level.ERROR);
-        // gRPC does the same for each call that was cancelled while its answer was on its way.
-        context.getLogger("io.grpc.netty.NettyServerHandler").setLevel(Level.ERROR);
-        // And for each message that is broken, of which its client is told.
-        context.getLogger("io.grpc.netty.NettyServerStream").setLevel(Level.ERROR);
-        // And several times a second for a member whose name nobody knows, which PeerLink has told once.
-        context.getLogger("io.grpc.internal.ManagedChannelImpl").setLevel(Level.ERROR);
-        context.getLogger("io.kvorum").setLevel(levelOf(level));
+        LogLevels.set(context, level, overrides);
         for (OutputStream stream : LogOutputs.detach(streams)) {
             root.addAppender(
                     appender(context, stream, json ? new JsonLayout() : new ConsoleLayout(TimeZone.getDefault())));
@@ -85,16 +77,6 @@ public final class LogSetup {
         appender.addFilter(limit);
         appender.start();
         return appender;
-    }
-
-    /** etcd's severities above error end its process; here they only choose what is shown. */
-    private static Level levelOf(String name) {
-        return switch (name) {
-            case "debug" -> Level.DEBUG;
-            case "warn" -> Level.WARN;
-            case "error", "dpanic", "panic", "fatal" -> Level.ERROR;
-            default -> Level.INFO;
-        };
     }
 
     private static List<OutputStream> open(String outputs) {

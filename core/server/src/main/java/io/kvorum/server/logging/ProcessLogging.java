@@ -1,6 +1,7 @@
 package io.kvorum.server.logging;
 
 import io.kvorum.formats.log.LogFields;
+import java.util.Map;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -37,13 +38,14 @@ public final class ProcessLogging {
     }
 
     /** Applies the log settings as {@link LogSetup#apply} does, or warns that they have no effect. */
-    public static void apply(String level, boolean json, String outputs) {
+    public static void apply(String level, Map<String, String> overrides, boolean json, String outputs) {
         if (HAS_LOGBACK_AND_BRIDGE) {
-            LogSetup.apply(level, json, outputs);
-        } else if (json || !level.equals("info") || !outputs.equals("default")) {
+            LogSetup.apply(level, overrides, json, outputs);
+        } else if (json || !level.equals("info") || !overrides.isEmpty() || !outputs.equals("default")) {
             LoggerFactory.getLogger(ProcessLogging.class)
-                    .warn("--log-level, --log-format and --log-outputs have no effect without Logback and"
-                            + " jul-to-slf4j; add the dependency io.kvorum:kvorum-distribution, which includes them");
+                    .warn(
+                            "--log-level, --log-level-overrides, --log-format and --log-outputs have no effect without"
+                                    + " Logback and jul-to-slf4j; add the dependency io.kvorum:kvorum-distribution, which includes them");
         }
     }
 

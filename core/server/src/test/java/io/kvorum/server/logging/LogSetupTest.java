@@ -5,15 +5,24 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.util.ContextInitializer;
+import io.kvorum.server.config.setting.LogSettings;
 import io.kvorum.spi.ComponentException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
 import java.util.logging.Level;
+import java.util.logging.LogManager;
 import java.util.logging.Logger;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 import org.slf4j.bridge.SLF4JBridgeHandler;
 
@@ -26,12 +35,18 @@ final class LogSetupTest {
         SLF4JBridgeHandler.uninstall();
         LoggerContext context = (LoggerContext) LoggerFactory.getILoggerFactory();
         context.reset();
+        Collections.list(LogManager.getLogManager().getLoggerNames())
+                .forEach(name -> Logger.getLogger(name).setLevel(name.isEmpty() ? Level.INFO : null));
         new ContextInitializer(context).autoConfig();
     }
 
     private String logged(String level, Runnable logging) throws IOException {
+        return logged(level, "", logging);
+    }
+
+    private String logged(String level, String overrides, Runnable logging) throws IOException {
         Path file = directory.resolve("kvorum.log");
-        LogSetup.apply(level, true, file.toString());
+        LogSetup.apply(level, LogSettings.overrides(overrides), true, file.toString());
         logging.run();
         return Files.readString(file);
     }
@@ -71,13 +86,83 @@ final class LogSetupTest {
         assertThat(lines).contains("of interest").doesNotContain("little");
     }
 
+    @ParameterizedTest
+    @CsvSource({"debug, debug info warn error", "info, info warn error", "warn, warn error", "error, error"})
+    void theLevelAppliesToPluginsThroughEveryApi(String level, String shown) throws IOException {
+        String lines = logged(level, () -> logEverything("com.example.A"));
+        assertShown(lines, "com.example.A", shown);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"debug, warn error", "error, error"})
+    void theJdkAndTheServersLibrariesLogNothingBelowWarnings(String level, String shown) throws IOException {
+        List<String> names = List.of(
+                "sun.net.www.protocol.http.Example", "jdk.event.Example", "io.netty.Example", "org.postgresql.A");
+        String lines = logged(level, () -> names.forEach(LogSetupTest::logEverything));
+        names.forEach(name -> assertShown(lines, name, shown));
+    }
+
+    @Test
+    void anOverrideAppliesToItsLoggerAndThoseBelowIt() throws IOException {
+        String overrides = "com.example=debug, com.example.noisy = ERROR,io.netty=info,io.kvorum.Example=error";
+        Map<String, String> shown = Map.of(
+                "com.example.A", "debug info warn error",
+                "com.example.noisy.A", "error",
+                "com.examples.A", "warn error",
+                "io.netty.A", "info warn error",
+                "io.kvorum.Example", "error");
+        String lines = logged("warn", overrides, () -> shown.keySet().forEach(LogSetupTest::logEverything));
+        shown.forEach((name, levels) -> assertShown(lines, name, levels));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"debug", "=debug", "a=", "a=loud", "a.*=debug", "a=debug;b=warn", "a=debug,,b=warn"})
+    void aMalformedOverrideIsRefused(String overrides) {
+        assertThatThrownBy(() -> LogSettings.LOG_LEVEL_OVERRIDES.parse(overrides))
+                .hasMessageContaining("is not LOGGER=LEVEL");
+    }
+
+    /** Formatting the messages would cost time even if they were dropped afterwards. */
+    @Test
+    void theDebugLevelLeavesTheLibrariesPlatformLoggersDisabled() throws IOException {
+        logged("debug", () -> {});
+        assertThat(Logger.getLogger("io.grpc.Example").isLoggable(Level.FINE)).isFalse();
+    }
+
+    private static void logEverything(String name) {
+        org.slf4j.Logger slf4j = LoggerFactory.getLogger(name);
+        slf4j.debug("{} slf4j debug", name);
+        slf4j.info("{} slf4j info", name);
+        slf4j.warn("{} slf4j warn", name);
+        slf4j.error("{} slf4j error", name);
+        Logger jul = Logger.getLogger(name);
+        jul.fine(name + " jul debug");
+        jul.info(name + " jul info");
+        jul.warning(name + " jul warn");
+        jul.severe(name + " jul error");
+        System.Logger system = System.getLogger(name);
+        system.log(System.Logger.Level.DEBUG, name + " system debug");
+        system.log(System.Logger.Level.INFO, name + " system info");
+        system.log(System.Logger.Level.WARNING, name + " system warn");
+        system.log(System.Logger.Level.ERROR, name + " system error");
+    }
+
+    private static void assertShown(String lines, String name, String levels) {
+        for (String api : List.of("slf4j", "jul", "system")) {
+            assertThat(Stream.of("debug", "info", "warn", "error")
+                            .filter(level -> lines.contains("\"" + name + " " + api + " " + level)))
+                    .as("%s through %s", name, api)
+                    .containsExactly(levels.split(" "));
+        }
+    }
+
     @Test
     void outputsThatCannotBeUsedAreRefusedWithTheirName() {
-        assertThatThrownBy(() -> LogSetup.apply("info", true, "default,stderr"))
+        assertThatThrownBy(() -> LogSetup.apply("info", Map.of(), true, "default,stderr"))
                 .isInstanceOf(ComponentException.class)
                 .hasMessage("multi logoutput for \"default\" is not supported yet");
         Path missing = directory.resolve("missing/kvorum.log");
-        assertThatThrownBy(() -> LogSetup.apply("info", true, missing.toString()))
+        assertThatThrownBy(() -> LogSetup.apply("info", Map.of(), true, missing.toString()))
                 .isInstanceOf(ComponentException.class)
                 .hasMessageContaining("cannot log to " + missing + " (--log-outputs)");
     }

@@ -6,6 +6,8 @@ import io.kvorum.spi.config.ConfigKey;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
 
 /** Settings of monitoring and logging (section 2.5 of the contract). */
 public final class LogSettings {
@@ -16,6 +18,15 @@ public final class LogSettings {
             "info",
             "Minimum level that is logged, in lower or upper case.",
             LogSettings::level);
+    public static final ConfigKey<String> LOG_LEVEL_OVERRIDES = ConfigKey.of(
+            "log-level-overrides",
+            "text",
+            "",
+            "Levels of single loggers, such as com.example=debug,org.apache.http=warn. A library's debug messages can contain secrets.",
+            text -> {
+                overrides(text);
+                return text;
+            });
     public static final ConfigKey<String> LOG_FORMAT = Keys.oneOf(
             "log-format",
             List.of("console", "json"),
@@ -75,6 +86,23 @@ public final class LogSettings {
         return level;
     }
 
+    /** Parses {@link #LOG_LEVEL_OVERRIDES} into levels by logger name. */
+    public static Map<String, String> overrides(String text) {
+        Map<String, String> levels = new TreeMap<>();
+        for (String entry : text.isBlank() ? new String[0] : text.split(",")) {
+            String[] parts = entry.strip().split("\\s*=\\s*", 2);
+            if (parts.length < 2
+                    || !parts[0].matches("[^\\s*]+")
+                    || !parts[1].matches("(?i)trace|debug|info|warn|error|off")) {
+                throw new IllegalArgumentException(
+                        "\"" + entry + "\" is not LOGGER=LEVEL, with a package or class name and"
+                                + " one of trace, debug, info, warn, error and off");
+            }
+            levels.put(parts[0], parts[1]);
+        }
+        return levels;
+    }
+
     static List<Setting> all() {
         return List.of(
                 Setting.ignored(
@@ -84,6 +112,7 @@ public final class LogSettings {
                 Setting.active(LOGGING, METRICS),
                 Setting.always(LOGGING, LOGGER, "Kvorum has only one logger"),
                 Setting.active(LOGGING, LOG_LEVEL),
+                Setting.active(LOGGING, LOG_LEVEL_OVERRIDES),
                 Setting.active(LOGGING, LOG_FORMAT),
                 Setting.active(LOGGING, LOG_OUTPUTS),
                 Setting.active(LOGGING, AUDIT_LOG),

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.kvorum.cli.Invocation;
 import io.kvorum.cli.NoProcess;
 import io.kvorum.cli.Output;
+import io.kvorum.cli.Surroundings;
 import io.kvorum.ctl.Program;
 import io.kvorum.utl.OfflineProgram;
 import java.io.ByteArrayOutputStream;
@@ -34,6 +35,10 @@ record CommandRun(String out, String error, int status) {
     }
 
     static CommandRun run(Path directory, String program, String line) {
+        return run(directory, program, line, new NoProcess());
+    }
+
+    static CommandRun run(Path directory, String program, String line, Surroundings process) {
         // The defaults, 5 s for a command and half of that for connecting, are too short for a busy machine.
         String options = program.equals("kvorumutl") ? "" : "--command-timeout=60s ";
         ByteArrayOutputStream written = new ByteArrayOutputStream();
@@ -47,7 +52,7 @@ record CommandRun(String out, String error, int status) {
                 InputStream.nullInputStream(),
                 out,
                 Output.error(said, out),
-                new NoProcess());
+                process);
         int status = program.equals("kvorumutl") ? OfflineProgram.run(invocation) : Program.run(invocation);
         return new CommandRun(text(written, directory), text(said, directory), status);
     }

@@ -18,6 +18,7 @@ import io.kvorum.formats.ImageVolumes;
 import io.kvorum.spi.volume.Volume;
 import io.kvorum.spi.volume.VolumeOutputStream;
 import io.kvorum.spi.volume.Volumes;
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
@@ -71,13 +72,13 @@ public final class Snapshot implements Action {
 
     /** Writes a temporary file and renames it, so that the target is never incomplete. Returns the server's version. */
     private static String save(Server server, long timeout, String name, Invocation invocation) {
-        Path part = invocation.file(name + ".part");
+        Path part = PartFiles.prepare(invocation.file(name));
 
         boolean isOpen = false;
         try {
-            Files.deleteIfExists(part);
             String version;
             try (VolumeOutputStream file = VolumeOutputStream.create(Volume.local(), part);
+                    Closeable unused = PartFiles.lock(part);
                     Progress progress = new Progress(invocation)) {
                 isOpen = true;
                 invocation.process().onInterrupt(() -> {

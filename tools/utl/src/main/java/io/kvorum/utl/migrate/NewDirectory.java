@@ -2,10 +2,13 @@ package io.kvorum.utl.migrate;
 
 import io.kvorum.spi.ComponentException;
 import io.kvorum.spi.volume.Volume;
+import io.kvorum.spi.volume.VolumeLockedException;
 import io.kvorum.spi.volume.Volumes;
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.Objects;
 
 /**
  * A directory that is written under a temporary name and renamed when it is complete. An incomplete one is deleted, even if SIGINT or
@@ -17,9 +20,11 @@ final class NewDirectory implements AutoCloseable {
     private final Volume volume;
     private final Path target;
     private final Path part;
-    private final Thread hook = new Thread(this::remove, "kvorumutl-remove");
+    private final Path lockFile;
+    private final Closeable lock;
+    private final Thread hook = new Thread(this::release, "kvorumutl-remove");
 
-    /** @throws ComponentException if the target exists and is not an empty directory */
+    /** @throws ComponentException if the target exists and is not an empty directory, or if another command is writing it */
     NewDirectory(Volume volume, Path target) throws IOException {
         this.volume = volume;
         this.target = target.toAbsolutePath().normalize();
@@ -28,6 +33,14 @@ final class NewDirectory implements AutoCloseable {
         if (volume.exists(target)
                 && !(volume.isDirectory(target) && volume.list(target).isEmpty())) {
             throw new ComponentException(target + " is not empty; choose a new directory");
+        }
+        this.lockFile = this.target.resolveSibling(this.target.getFileName() + ".kvorumutl-lock");
+        Volumes.createDirectoryDurably(volume, Objects.requireNonNull(part.getParent()));
+        try {
+            this.lock = volume.lock(lockFile, false);
+        } catch (VolumeLockedException inUse) {
+            throw new ComponentException(
+                    "another command is writing " + target + "; wait for it, or choose a new directory", inUse);
         }
         remove();
         Volumes.createDirectoryDurably(volume, part);
@@ -43,6 +56,15 @@ final class NewDirectory implements AutoCloseable {
     void finish() throws IOException {
         volume.delete(target);
         Volumes.renameDurably(volume, part, target);
+    }
+
+    private void release() {
+        remove();
+        try (lock) {
+            volume.delete(lockFile);
+        } catch (IOException ignored) {
+            // The next command reuses the file.
+        }
     }
 
     /** Retries, so that files that are written concurrently are deleted too. */
@@ -68,6 +90,6 @@ final class NewDirectory implements AutoCloseable {
         } catch (IllegalStateException shuttingDown) {
             return; // The shutdown hook deletes the directory.
         }
-        remove();
+        release();
     }
 }

@@ -1,6 +1,7 @@
 package io.kvorum.utl.migrate;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kvorum.spi.volume.Volume;
 import io.kvorum.spi.volume.Volumes;
@@ -25,6 +26,35 @@ final class NewDirectoryTest {
 
         assertThat(kept).hasContent("kept");
         assertThat(home.resolve("data")).isEmptyDirectory();
+    }
+
+    @Test
+    void refusesASecondWriterAndLeavesTheFirstOnesFiles(@TempDir Path home) throws IOException {
+        Path target = home.resolve("data");
+        try (NewDirectory first = new NewDirectory(Volume.local(), target)) {
+            Files.writeString(first.path().resolve("file"), "kept");
+
+            assertThatThrownBy(() -> new NewDirectory(Volume.local(), target))
+                    .hasMessageContaining("another command is writing " + target);
+            first.finish();
+        }
+
+        assertThat(target.resolve("file")).hasContent("kept");
+        assertThat(home.toFile().list()).containsExactly("data");
+    }
+
+    @Test
+    void removesWhatAKilledCommandHasLeft(@TempDir Path home) throws IOException {
+        Files.createFile(
+                Files.createDirectory(home.resolve("data.kvorumutl-unfinished")).resolve("file"));
+        Files.createFile(home.resolve("data.kvorumutl-lock"));
+
+        try (NewDirectory directory = new NewDirectory(Volume.local(), home.resolve("data"))) {
+            directory.finish();
+        }
+
+        assertThat(home.resolve("data")).isEmptyDirectory();
+        assertThat(home.toFile().list()).containsExactly("data");
     }
 
     @Test

@@ -85,7 +85,8 @@ public final class KvorumExtension implements BeforeAllCallback, BeforeEachCallb
 
     @Override
     public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
-        return Parameters.canBe(parameter.getParameter().getType(), parameter.getDeclaringExecutable());
+        return Parameters.canBe(parameter.getParameter().getType(), parameter.getDeclaringExecutable())
+                && !OtherResolvers.claim(parameter, context);
     }
 
     @Override

@@ -7,6 +7,8 @@ import io.kvorum.api.Kv;
 import io.kvorum.api.rpc.Services;
 import io.kvorum.client.EtcdClient;
 import io.kvorum.testing.TestCluster;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -14,6 +16,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -21,6 +24,10 @@ import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.ParameterContext;
+import org.junit.jupiter.api.extension.ParameterResolver;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -62,6 +69,11 @@ final class KvorumTestTest {
     void parallelTestsHaveTheirOwn() {
         run(List.of(Parallel.class), 3, PARALLEL, "true");
         assertThat(SEEN).hasSize(3);
+    }
+
+    @Test
+    void leavesParametersToOtherExtensionsThatResolveThem() {
+        run(WithAnotherExtension.class, 1);
     }
 
     @Test
@@ -180,6 +192,41 @@ final class KvorumTestTest {
             void isTheSame(KvorumCluster same) {
                 assertThat(same).isEqualTo(etcd);
             }
+        }
+    }
+
+    @Retention(RetentionPolicy.RUNTIME)
+    @interface Injected {}
+
+    /** No extension knows this one. */
+    @Retention(RetentionPolicy.RUNTIME)
+    @interface Marker {}
+
+    static final class Injector implements ParameterResolver {
+        @Override
+        public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
+            return parameter.isAnnotated(Injected.class);
+        }
+
+        @Override
+        public @Nullable Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
+            return parameter.getParameter().getType() == String.class ? "injected" : null;
+        }
+    }
+
+    @KvorumTest
+    @ExtendWith(Injector.class)
+    static class WithAnotherExtension {
+        WithAnotherExtension(@Injected String inConstructor) {
+            assertThat(inConstructor).isEqualTo("injected");
+        }
+
+        @Test
+        void getsBoth(
+                @Injected String text, @Injected KvorumCluster none, @Marker String endpoints, KvorumCluster etcd) {
+            assertThat(text).isEqualTo("injected");
+            assertThat(none).isNull();
+            assertThat(endpoints).isEqualTo(etcd.endpoints());
         }
     }
 

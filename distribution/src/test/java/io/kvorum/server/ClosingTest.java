@@ -9,7 +9,9 @@ import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.ExecutorService;
@@ -31,6 +33,23 @@ final class ClosingTest {
         server.close();
         server.close();
         assertThat(server.clientEndpoint()).isEqualTo(endpoint);
+    }
+
+    /** A servlet container lists the threads right after closing, and reports those that are still exiting. Hence no stack traces. */
+    @Test
+    void noThreadOfTheMemberIsAliveAfterwards() {
+        ThreadGroup group = Thread.currentThread().getThreadGroup();
+        Set<Thread> before = Thread.getAllStackTraces().keySet();
+        for (int i = 0; i < 2; i++) {
+            Thread[] alive = new Thread[before.size() + 100];
+            try (Kvorum server = Kvorum.embedded().inMemory().port(0).start()) {
+                server.client().put("key", "value");
+            }
+            int count = group.enumerate(alive);
+            assertThat(Arrays.stream(alive, 0, count).filter(thread -> !before.contains(thread)))
+                    .extracting(Thread::getName)
+                    .noneMatch(name -> name.startsWith("kvorum-"));
+        }
     }
 
     /** Whichever thread comes second does not return before all is given back. */

@@ -1,5 +1,6 @@
 package io.kvorum.server.runtime;
 
+import io.kvorum.formats.JoinableThreads;
 import io.kvorum.formats.log.LogFields;
 import io.kvorum.formats.log.Throwables;
 import io.kvorum.server.plugin.ContextLoaders;
@@ -46,10 +47,11 @@ public final class OpenResources implements AutoCloseable {
 
     private static void close(Resource resource) {
         CompletableFuture<Optional<Throwable>> end = new CompletableFuture<>();
-        Thread closer = new Thread(() -> end.complete(failureOf(resource.closeable())), "kvorum-close");
-        closer.setDaemon(true);
+        JoinableThreads threads = JoinableThreads.daemons("kvorum-close");
+        Thread closer = threads.newThread(() -> end.complete(failureOf(resource.closeable())));
         closer.start();
-        if (Uninterruptibly.await(end, System.nanoTime() + resource.limit().toNanos())) {
+        threads.join(resource.limit());
+        if (end.isDone()) {
             end.join()
                     .ifPresent(failure -> LogFields.at(LOG, Level.WARN)
                             .setCause(failure)

@@ -1,5 +1,6 @@
 package io.kvorum.server.runtime;
 
+import io.kvorum.formats.JoinableThreads;
 import io.kvorum.spi.runtime.Cancellable;
 import io.kvorum.spi.runtime.Lane;
 import java.time.Duration;
@@ -12,14 +13,10 @@ import java.util.concurrent.TimeUnit;
 final class Timers {
     private static final long RETRY_MILLISECONDS = 1;
 
-    private final ScheduledThreadPoolExecutor executor;
+    private final JoinableThreads threads = JoinableThreads.daemons("kvorum-timers");
+    private final ScheduledThreadPoolExecutor executor = new ScheduledThreadPoolExecutor(1, threads);
 
     Timers() {
-        executor = new ScheduledThreadPoolExecutor(1, task -> {
-            Thread thread = new Thread(task, "kvorum-timers");
-            thread.setDaemon(true);
-            return thread;
-        });
         executor.setRemoveOnCancelPolicy(true);
     }
 
@@ -31,6 +28,7 @@ final class Timers {
 
     void close() {
         executor.shutdownNow();
+        threads.join(Duration.ofSeconds(5));
     }
 
     /** One task that waits for its time, then for room in its lane. */

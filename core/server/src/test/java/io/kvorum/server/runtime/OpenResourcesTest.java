@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 
 /** C81: a stop comes to its end whatever a part does. */
@@ -27,6 +28,17 @@ final class OpenResourcesTest {
         resources.close();
         assertThat(closed).containsExactly("third", "second", "first");
         never.countDown();
+    }
+
+    /** A thread needs only microseconds to exit, hence the many attempts. */
+    @Test
+    void theClosingThreadHasExitedWhenCloseReturns() {
+        for (int i = 0; i < 200; i++) {
+            AtomicReference<Thread> closer = new AtomicReference<>();
+            resources.opened("part", () -> closer.set(Thread.currentThread()));
+            resources.close();
+            assertThat(closer.get().isAlive()).isFalse();
+        }
     }
 
     @Test

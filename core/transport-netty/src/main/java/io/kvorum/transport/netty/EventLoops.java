@@ -1,5 +1,6 @@
 package io.kvorum.transport.netty;
 
+import io.kvorum.formats.JoinableThreads;
 import io.kvorum.transport.netty.socket.NativeLibraries;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
@@ -20,6 +21,7 @@ import io.netty.util.concurrent.EventExecutor;
 import io.netty.util.concurrent.FastThreadLocal;
 import java.net.SocketAddress;
 import java.net.UnixDomainSocketAddress;
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -34,6 +36,7 @@ public final class EventLoops implements AutoCloseable {
     private static final int NIO_ACCEPTS_MAX = 16;
 
     private final boolean epoll;
+    private final JoinableThreads threadFactory = new JoinableThreads(new DefaultThreadFactory("kvorum-client", true));
     private final EventLoopGroup group;
     private final FastThreadLocal<EventLoop> current = new FastThreadLocal<>();
 
@@ -47,7 +50,7 @@ public final class EventLoops implements AutoCloseable {
         LibraryWarnings.suppress();
         this.epoll = nativeTransport && NativeLibraries.hasEpoll();
         IoHandlerFactory handlers = epoll ? EpollIoHandler.newFactory() : NioIoHandler.newFactory();
-        this.group = new MultiThreadIoEventLoopGroup(count, new DefaultThreadFactory("kvorum-client", true), handlers);
+        this.group = new MultiThreadIoEventLoopGroup(count, threadFactory, handlers);
     }
 
     /** The loops as Netty knows them. */
@@ -100,9 +103,10 @@ public final class EventLoops implements AutoCloseable {
                 : address;
     }
 
-    /** Ends the threads after the tasks they have; waits up to five seconds. */
+    /** Ends the threads after the tasks they have; waits up to seven seconds. */
     @Override
     public void close() {
         group.shutdownGracefully(0, 2, TimeUnit.SECONDS).awaitUninterruptibly(5, TimeUnit.SECONDS);
+        threadFactory.join(Duration.ofSeconds(2));
     }
 }

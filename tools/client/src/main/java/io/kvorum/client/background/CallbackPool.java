@@ -1,5 +1,6 @@
 package io.kvorum.client.background;
 
+import io.kvorum.formats.JoinableThreads;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Queue;
@@ -15,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 final class CallbackPool {
     private static final long DELAY_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(10);
 
-    private final DaemonThreads factory = new DaemonThreads("etcd-client callbacks");
+    private final JoinableThreads factory = JoinableThreads.daemons("etcd-client callbacks");
     private final ScheduledExecutorService timer;
 
     // Guarded by this

@@ -1,6 +1,7 @@
 package io.kvorum.client.background;
 
 import io.kvorum.client.error.EtcdException;
+import io.kvorum.formats.JoinableThreads;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -22,8 +23,8 @@ public final class Scheduler {
     private static final int REQUEST_THREADS = 4;
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(1);
 
-    private final DaemonThreads timerThreads = new DaemonThreads("etcd-client timer");
-    private final DaemonThreads requestThreads = new DaemonThreads("etcd-client requests");
+    private final JoinableThreads timerThreads = JoinableThreads.daemons("etcd-client timer");
+    private final JoinableThreads requestThreads = JoinableThreads.daemons("etcd-client requests");
     private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1, timerThreads);
     private final ThreadPoolExecutor requests = new ThreadPoolExecutor(
             REQUEST_THREADS, REQUEST_THREADS, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), requestThreads);

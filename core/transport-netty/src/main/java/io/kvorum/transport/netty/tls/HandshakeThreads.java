@@ -1,6 +1,8 @@
 package io.kvorum.transport.netty.tls;
 
+import io.kvorum.formats.JoinableThreads;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import java.time.Duration;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -14,18 +16,15 @@ public final class HandshakeThreads implements Executor, AutoCloseable {
     private static final int WAITING_MAX = 4_096;
     private static final long IDLE_SECONDS = 30;
 
+    private final JoinableThreads factory;
     private final ThreadPoolExecutor threads;
 
     /** @param name of the threads */
     public HandshakeThreads(String name) {
         int count = Math.max(2, Runtime.getRuntime().availableProcessors());
+        factory = new JoinableThreads(new DefaultThreadFactory(name, true));
         threads = new ThreadPoolExecutor(
-                count,
-                count,
-                IDLE_SECONDS,
-                TimeUnit.SECONDS,
-                new LinkedBlockingQueue<>(WAITING_MAX),
-                new DefaultThreadFactory(name, true));
+                count, count, IDLE_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(WAITING_MAX), factory);
         threads.allowCoreThreadTimeOut(true);
     }
 
@@ -38,5 +37,6 @@ public final class HandshakeThreads implements Executor, AutoCloseable {
     @Override
     public void close() {
         threads.shutdownNow();
+        factory.join(Duration.ofSeconds(2)); // A name lookup ignores the interrupt.
     }
 }

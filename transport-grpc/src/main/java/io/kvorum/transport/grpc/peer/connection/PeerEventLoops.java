@@ -1,5 +1,6 @@
 package io.kvorum.transport.grpc.peer.connection;
 
+import io.kvorum.formats.JoinableThreads;
 import io.kvorum.spi.peer.PeerChannel.Urgency;
 import io.kvorum.transport.netty.LibraryWarnings;
 import io.netty.channel.Channel;
@@ -15,6 +16,7 @@ import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -29,6 +31,7 @@ public final class PeerEventLoops implements AutoCloseable {
     private static final int SMALL_MACHINE_CORES = 4;
 
     private final boolean epoll = Epoll.isAvailable();
+    private final JoinableThreads threadFactory = new JoinableThreads(new DefaultThreadFactory("kvorum-peer", true));
     private final EventLoopGroup group;
     private final EventLoop urgent;
     private final List<EventLoop> bulk = new ArrayList<>();
@@ -42,9 +45,7 @@ public final class PeerEventLoops implements AutoCloseable {
     PeerEventLoops(int threads) {
         LibraryWarnings.suppress();
         group = new MultiThreadIoEventLoopGroup(
-                threads,
-                new DefaultThreadFactory("kvorum-peer", true),
-                epoll ? EpollIoHandler.newFactory() : NioIoHandler.newFactory());
+                threads, threadFactory, epoll ? EpollIoHandler.newFactory() : NioIoHandler.newFactory());
         group.forEach(loop -> bulk.add((EventLoop) loop));
         urgent = bulk.remove(0);
     }
@@ -74,9 +75,10 @@ public final class PeerEventLoops implements AutoCloseable {
         return epoll ? new EpollServerSocketChannel() : new NioServerSocketChannel();
     }
 
-    /** Ends the threads after the tasks they have; waits up to five seconds. */
+    /** Ends the threads after the tasks they have; waits up to seven seconds. */
     @Override
     public void close() {
         group.shutdownGracefully(0, 2, TimeUnit.SECONDS).awaitUninterruptibly(5, TimeUnit.SECONDS);
+        threadFactory.join(Duration.ofSeconds(2));
     }
 }

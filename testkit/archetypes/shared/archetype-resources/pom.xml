@@ -137,7 +137,7 @@
       </plugin>
 #end
       <!-- Builds the folder for a server's plugins/: this jar and its runtime dependencies. No versions in the names, so an upgrade
-           replaces the old jar -->
+           replaces the old jar. A library's name begins with its group ID, because two libraries can have the same artifact ID -->
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>
         <version>3.11.0</version>
@@ -170,6 +170,7 @@
             <configuration>
               <includeScope>runtime</includeScope>
               <stripVersion>true</stripVersion>
+              <prependGroupId>true</prependGroupId>
               <overWriteReleases>true</overWriteReleases>
               <outputDirectory>${project.build.directory}/plugins/${project.artifactId}</outputDirectory>
             </configuration>

@@ -12,6 +12,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.jar.JarOutputStream;
+import java.util.jar.Manifest;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -188,12 +190,32 @@ final class PluginProjectIT {
                 "return new MineInterceptor",
                 "org.pcollections.TreePVector.empty(); return new MineInterceptor");
         addLibrary(incomplete, "provided");
+        addEmptyLibrary(incomplete, "one", "core");
+        addEmptyLibrary(incomplete, "two", "core");
 
         assertThat(runServerTests(1, List.of("peer-transport", "incomplete")))
                 .satisfiesExactly(
                         passed -> assertThat(passed).contains("mine has logged").containsPattern(SERVER_TEST_PASSED),
                         failed -> assertThat(failed)
                                 .contains("did not start", "it needs the class org.pcollections.TreePVector"));
+        assertThat(incomplete.resolve("target/plugins/mine").toFile().list())
+                .as("libraries with the same artifact ID")
+                .containsExactlyInAnyOrder("mine.jar", "one.core.jar", "two.core.jar");
+    }
+
+    private static void addEmptyLibrary(Path project, String group, String artifact) throws IOException {
+        String coordinates =
+                "<groupId>" + group + "</groupId><artifactId>" + artifact + "</artifactId><version>1</version>";
+        Path folder = Files.createDirectories(build.repository().resolve(group + "/" + artifact + "/1"));
+        Files.writeString(
+                folder.resolve(artifact + "-1.pom"),
+                "<project><modelVersion>4.0.0</modelVersion>" + coordinates + "</project>");
+        new JarOutputStream(Files.newOutputStream(folder.resolve(artifact + "-1.jar")), new Manifest()).close();
+        Path pom = project.resolve("pom.xml");
+        Files.writeString(
+                pom,
+                Files.readString(pom)
+                        .replaceFirst("\n  <dependencies>", "$0<dependency>" + coordinates + "</dependency>"));
     }
 
     @Tag("deep")

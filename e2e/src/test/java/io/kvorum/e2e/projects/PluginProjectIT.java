@@ -272,7 +272,7 @@ final class PluginProjectIT {
                 .content(UTF_8)
                 .contains("mine vs. default", "STO-5", "YCSB F", "Kubernetes: pod updates", "bytes written per byte");
         assertThat(project.resolve("target/plugins/mine").toFile().list())
-                .containsExactlyInAnyOrder("mine.jar", "pcollections.jar");
+                .containsExactlyInAnyOrder("mine.jar", "org.pcollections.pcollections.jar");
         assertThat(project.resolve("target/report.json")).content(UTF_8).contains("SHA-256 of mine/mine.jar");
 
         // A build that ends before the report must not leave the verdict of an earlier one.

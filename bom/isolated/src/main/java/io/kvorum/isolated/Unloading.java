@@ -20,6 +20,7 @@ final class Unloading {
         try {
             while (true) {
                 try {
+                    thread.join(); // A container reports a thread that is still exiting as a leak.
                     return result.get();
                 } catch (InterruptedException passedOn) {
                     interrupted = true;

@@ -11,6 +11,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -67,12 +69,30 @@ final class Redeployment {
                                     .handle((done, failure) -> failure.getCause())
                                     .get(1, TimeUnit.MINUTES));
                     System.out.println("put: " + put(server));
+                } else {
+                    System.out.println("leaked: " + threadsAfterClosing(server, application));
                 }
             }
             return new WeakReference<>(application);
         } finally {
             Thread.currentThread().setContextClassLoader(null);
         }
+    }
+
+    /** The threads that Tomcat would report. A thread needs only microseconds to exit, so this closes the server many times. */
+    private static Set<String> threadsAfterClosing(AutoCloseable server, ClassLoader application) throws Exception {
+        Set<String> names = new TreeSet<>();
+        Thread[] threads = new Thread[1_000];
+        for (int attempt = 0; attempt < 200; attempt++) {
+            server.close();
+            int count = Thread.enumerate(threads);
+            for (int i = 0; i < count; i++) {
+                if (!threads[i].equals(Thread.currentThread()) && threads[i].getContextClassLoader() == application) {
+                    names.add(threads[i].getName());
+                }
+            }
+        }
+        return names;
     }
 
     /** Interrupts a member that has opened its write-ahead log, and waits for a peer that never responds. */

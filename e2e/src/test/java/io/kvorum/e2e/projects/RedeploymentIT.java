@@ -37,6 +37,7 @@ final class RedeploymentIT {
             assertThat(container.log())
                     .containsSubsequence(
                             "put: revision 2",
+                            "leaked: []",
                             "failed: ",
                             "ComponentException: the embedded member has stopped: ",
                             "put: ",

@@ -9,8 +9,8 @@ import org.slf4j.Logger;
 
 /** Sets the levels of a server's loggers. {@code --log-level} applies to all code except the JDK and the libraries that Kvorum ships. */
 final class LogLevels {
-    /** These log nothing below warnings, which would flood the log, and can include credentials. The optional plug-ins' are included. */
-    private static final List<String> LIBRARIES = List.of("""
+    /** The JDK, and the libraries of the server and its optional plug-ins. Their messages below WARN are many, and can contain secrets. */
+    static final List<String> LIBRARIES = List.of("""
         java javax jdk sun com.sun org.jcp
         ch.qos.logback com.github.benmanes.caffeine com.google.common com.google.inject com.google.protobuf io.grpc io.netty
         io.opentelemetry io.perfmark net.openhft org.apache.ratis org.bouncycastle org.jline org.mapdb org.postgresql org.slf4j

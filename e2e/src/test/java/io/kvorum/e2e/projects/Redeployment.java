@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -120,7 +121,8 @@ final class Redeployment {
             starter.interrupt();
             start.get();
         } catch (ExecutionException failure) {
-            System.out.println("failed: " + failure.getCause().getCause());
+            System.out.println(
+                    "failed: " + Objects.requireNonNull(failure.getCause()).getCause());
         }
     }
 
@@ -137,7 +139,7 @@ final class Redeployment {
                             .getMethod("put", String.class, String.class)
                             .invoke(client, "a", "1");
         } catch (InvocationTargetException failure) {
-            return failure.getCause().getMessage();
+            return String.valueOf(Objects.requireNonNull(failure.getCause()).getMessage());
         }
     }
 }

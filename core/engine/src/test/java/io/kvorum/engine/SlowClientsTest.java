@@ -197,6 +197,24 @@ final class SlowClientsTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"96, 0", "1024, 500"})
+    void withoutWritersAWatcherGetsEveryEventOnASmallOrSharedDisk(long diskMebibytes, long foreignMebibytes) {
+        diskBytes = diskMebibytes << 20;
+        start(Limit.DISK, 1);
+        watch(1);
+        keys.put("k-0", "");
+        keys.compact(keys.revision());
+        for (int second = 0; second < 12; second++) {
+            diskBytes = (diskMebibytes - (second == 2 ? foreignMebibytes : 0)) << 20;
+            world.run(Duration.ofSeconds(1));
+            watcher.read(watcher.elements.size() + 1);
+        }
+
+        assertThat(isWatcherCompacted()).isFalse();
+        assertThat(eventCount()).isEqualTo(BACKLOG + 1);
+    }
+
+    @ParameterizedTest
     @CsvSource({"QUOTA, false", "DISK, true", "MEMORY, true", "NONE, false"})
     void aDownloadYieldsToTheDiskAndToMemory(Limit tight, boolean yields) {
         start(tight, 1);

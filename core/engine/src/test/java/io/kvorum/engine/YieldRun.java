@@ -14,6 +14,7 @@ import io.kvorum.api.etcdserverpb.SnapshotResponse;
 import io.kvorum.api.etcdserverpb.WatchRequest;
 import io.kvorum.engine.YieldScenario.Action;
 import io.kvorum.engine.YieldScenario.Client;
+import io.kvorum.engine.YieldScenario.Disk;
 import io.kvorum.engine.YieldScenario.Limit;
 import io.kvorum.engine.config.Limits;
 import io.kvorum.engine.export.ExportSettings;
@@ -40,11 +41,8 @@ final class YieldRun {
     private static final long LIMIT_BYTES = 12 << 20;
     private static final ByteString VALUE = ByteString.copyFrom(new byte[32 << 10]);
 
-    /** The disk counts each stored byte this often, so that a small store stands for one of 384 MiB. */
-    private static final int DISK_SCALE = 32;
-
-    /** The disk fills in steps, as it does when it also holds the log. */
-    private static final long SEGMENT_BYTES = 16 << 20;
+    /** The disk fills in this many steps, as it does when it also holds the log. */
+    private static final long SEGMENTS = 24;
 
     /** More responses than a watch stream buffers. */
     private static final int BACKLOG = 1_100;
@@ -79,7 +77,14 @@ final class YieldRun {
     /** The files that a defragmentation has replaced, and that the client's snapshot keeps. */
     private long replacedBytes;
 
+    /** The disk counts each stored byte this often, so that a small store stands for a larger one. */
+    private final int diskScale;
+
+    /** Another program's file. */
+    private long foreignBytes;
+
     private YieldRun(YieldScenario scenario, Variant variant) {
+        this.diskScale = scenario.isOn(Disk.SMALL) ? 4 : 32;
         this.scenario = scenario;
         this.variant = variant;
     }
@@ -107,6 +112,11 @@ final class YieldRun {
         double dueBytes = 0;
         for (int tick = 0; tick < TICKS; tick++) {
             boolean rejected = false;
+            if (scenario.isOn(Disk.SHARED) && tick == 2 * TICKS_PER_SECOND) {
+                foreignBytes = Math.max(0, diskRoomBytes(world.node(1).storage())) * 2 / 3;
+            } else if (tick == 3 * TICKS_PER_SECOND) {
+                foreignBytes = 0;
+            }
             if (tick >= scenario.idle().dividedBy(TICK)) {
                 disarm();
                 for (dueBytes += perTick(scenario.writing()); dueBytes >= VALUE.size(); dueBytes -= VALUE.size()) {
@@ -152,20 +162,21 @@ final class YieldRun {
     private StorageStats scaled(StorageStats stats) {
         long replaced = hasOpenSnapshot() ? replacedBytes : 0;
         return new StorageStats(
-                stats.onDisk() * DISK_SCALE + replaced,
-                stats.inUse() * DISK_SCALE,
-                stats.pinned() * DISK_SCALE + replaced);
+                stats.onDisk() * diskScale + replaced,
+                stats.inUse() * diskScale,
+                stats.pinned() * diskScale + replaced);
     }
 
-    private static long diskRoomBytes(StorageBackend storage) {
-        return LIMIT_BYTES * DISK_SCALE - storage.stats().onDisk() / SEGMENT_BYTES * SEGMENT_BYTES;
+    private long diskRoomBytes(StorageBackend storage) {
+        long segment = LIMIT_BYTES * diskScale / SEGMENTS;
+        return LIMIT_BYTES * diskScale - storage.stats().onDisk() / segment * segment - foreignBytes;
     }
 
     private double room() {
         StorageBackend storage = world.node(1).storage();
         double bytes = switch (scenario.limit()) {
             case QUOTA -> LIMIT_BYTES - storage.stats().inUse();
-            case DISK -> (double) diskRoomBytes(storage) / DISK_SCALE;
+            case DISK -> (double) diskRoomBytes(storage) / diskScale;
             case MEMORY ->
                 LIMIT_BYTES
                         - world.node(1).engine().core.memory.bytes()

@@ -12,6 +12,7 @@ import java.util.SplittableRandom;
  * @param writing what the writers write per second
  * @param idle the time before the writers start
  * @param rewriting whether the writers overwrite a few keys and compact each second, or create keys
+ * @param disk matters only if the disk is the limit
  */
 record YieldScenario(
         Limit limit,
@@ -21,7 +22,17 @@ record YieldScenario(
         Action action,
         double writing,
         Duration idle,
-        boolean rewriting) {
+        boolean rewriting,
+        Disk disk) {
+    enum Disk {
+        /** 384 MiB above the reserve. */
+        LARGE,
+        /** 48 MiB above the reserve, so the member is mostly within its margin. */
+        SMALL,
+        /** A large one, on which another program briefly takes two thirds of the free space. */
+        SHARED
+    }
+
     enum Limit {
         QUOTA,
         DISK,
@@ -51,7 +62,12 @@ record YieldScenario(
                 oneOf(random, Action.values()),
                 oneOf(random, 0.0, 0.0, 0.005, 0.03, 0.1, 0.25),
                 Duration.ofSeconds(oneOf(random, 1, 1, 8)),
-                random.nextInt(4) > 0);
+                random.nextInt(4) > 0,
+                oneOf(random, Disk.values()));
+    }
+
+    boolean isOn(Disk kind) {
+        return limit == Limit.DISK && disk == kind;
     }
 
     @SafeVarargs

@@ -7,6 +7,7 @@ import io.kvorum.engine.YieldRun.Tick;
 import io.kvorum.engine.YieldRun.Variant;
 import io.kvorum.engine.YieldScenario.Action;
 import io.kvorum.engine.YieldScenario.Client;
+import io.kvorum.engine.YieldScenario.Disk;
 import io.kvorum.engine.YieldScenario.Limit;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -22,7 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  *
  * <ol>
  *   <li>No write is rejected that is accepted without the client.
- *   <li>A client that finishes with room to spare if it never yields is not cancelled.
+ *   <li>A client that finishes with room to spare if it never yields is not cancelled. Without writers, any room is room to spare.
  * </ol>
  *
  * <p>The constants below are the margin between the two, in which either outcome is right.
@@ -38,9 +39,12 @@ final class YieldingTest {
     /** The time to notice writers and to release the space. A burst that uses up the room sooner may be rejected for that long. */
     private static final int REACTION_TICKS = ticks(Duration.ofSeconds(1));
 
-    /** As a fraction of the limit: 32 MiB of the disk's 384, and 1/32 of the others. */
-    private static double margin(Limit limit) {
-        return limit == Limit.DISK ? 1.0 / 12 : 1.0 / 32;
+    /** As a fraction of the limit: 32 MiB of the disk, and 1/32 of the others. */
+    private static double margin(YieldScenario scenario) {
+        if (scenario.limit() != Limit.DISK) {
+            return 1.0 / 32;
+        }
+        return scenario.isOn(Disk.SMALL) ? 32.0 / 48 : 32.0 / 384;
     }
 
     private record Runs(YieldScenario scenario, Result shipped, Result alone, Result neverYielding) {
@@ -69,7 +73,7 @@ final class YieldingTest {
             if (scenario.limit() == Limit.QUOTA) {
                 return first;
             }
-            if (neverYielding.ticks().get(first - 1).room() <= margin(scenario.limit())) {
+            if (neverYielding.ticks().get(first - 1).room() <= margin(scenario)) {
                 first = Math.max(first, WARNING_TICKS + REACTION_TICKS);
             }
             boolean sudden = neverYielding
@@ -83,7 +87,7 @@ final class YieldingTest {
         /** The runs stop being comparable once the writers come near the limit by themselves. */
         private boolean hasRoomAlone(int tick) {
             return alone.ticks().subList(ticks(scenario.idle()), tick + 1).stream()
-                    .allMatch(one -> !one.harmed() && one.room() > margin(scenario.limit()));
+                    .allMatch(one -> !one.harmed() && one.room() > margin(scenario));
         }
 
         boolean mustFinish() {
@@ -93,7 +97,8 @@ final class YieldingTest {
                 double before = ticks.subList(Math.max(0, tick - WARNING_TICKS), tick + 1).stream()
                         .mapToDouble(Tick::room)
                         .reduce(tick < WARNING_TICKS ? neverYielding.roomBefore() : room, Math::max);
-                if (room <= margin(scenario.limit()) + (before - room)) {
+                boolean idle = scenario.writing() == 0 || tick < ticks(scenario.idle());
+                if (room <= (idle ? 0 : margin(scenario) + (before - room))) {
                     return false;
                 }
             }
@@ -139,8 +144,8 @@ final class YieldingTest {
     })
     void aClientWithRoomToSpareFinishes(
             Limit limit, double full, Client client, double reading, Action action, double writing) {
-        Runs runs =
-                new Runs(new YieldScenario(limit, full, client, reading, action, writing, Duration.ofSeconds(1), true));
+        Runs runs = new Runs(new YieldScenario(
+                limit, full, client, reading, action, writing, Duration.ofSeconds(1), true, Disk.LARGE));
 
         assertThat(runs.mustFinish()).isTrue();
         assertThat(runs.violation()).isEmpty();
@@ -159,10 +164,30 @@ final class YieldingTest {
     void aClientYieldsBeforeItHarmsTheWriters(
             Limit limit, double full, Client client, double reading, Action action, double writing, int idleSeconds) {
         Runs runs = new Runs(new YieldScenario(
-                limit, full, client, reading, action, writing, Duration.ofSeconds(idleSeconds), true));
+                limit, full, client, reading, action, writing, Duration.ofSeconds(idleSeconds), true, Disk.LARGE));
 
         assertThat(runs.mustYield()).isTrue();
         assertThat(runs.violation()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"SMALL, 0.8, WATCHER", "SMALL, 0.7, DOWNLOAD", "SHARED, 0.7, WATCHER", "SHARED, 0.6, EXPORTER"})
+    void withoutWritersAClientFinishesOnASmallOrSharedDisk(Disk disk, double full, Client client) {
+        Runs runs = new Runs(new YieldScenario(
+                Limit.DISK, full, client, 0.04, Action.COMPACT, 0, Duration.ofSeconds(1), true, disk));
+
+        assertThat(runs.mustFinish()).isTrue();
+        assertThat(runs.violation()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"SMALL, 0.2, NONE", "SHARED, 0.5, COMPACT"})
+    void aStalledDownloadYieldsToWritersOnASmallOrSharedDisk(Disk disk, double full, Action action) {
+        Runs runs = new Runs(new YieldScenario(
+                Limit.DISK, full, Client.DOWNLOAD, 0, action, 0.1, Duration.ofSeconds(4), true, disk));
+
+        assertThat(runs.shipped().ticks()).noneMatch(Tick::harmed);
+        assertThat(runs.shipped().clientFinished()).isFalse();
     }
 
     private static int ticks(Duration time) {

@@ -16,6 +16,7 @@ import io.kvorum.spi.runtime.NodeRuntime;
 import io.kvorum.spi.storage.StorageBackend;
 import io.kvorum.spi.storage.StorageStats;
 import io.kvorum.state.access.Caller;
+import io.kvorum.state.command.Operation;
 import io.kvorum.state.command.Operations;
 import java.time.Duration;
 import java.util.List;
@@ -57,6 +58,7 @@ public final class SpaceCheck {
     private volatile long usable = Long.MAX_VALUE;
     private volatile long sampled;
     private volatile long writtenSince;
+    private volatile long writes;
     private volatile long pinned;
     private volatile long sampledRemoval = -1;
     private volatile long delayedRemoval = -1;
@@ -137,6 +139,19 @@ public final class SpaceCheck {
     /** Apply lane: so many bytes were written. */
     public void noteWritten(long bytes) {
         writtenSince += bytes;
+    }
+
+    /** Counts a command if it is of a kind that needs space. Apply lane. */
+    public void noteExecuted(Operation<?, ?> kind) {
+        boolean writesKeys = kind == Operations.PUT || kind == Operations.TXN || kind == Operations.V2_KEY_WRITE;
+        if (writesKeys || kind == Operations.LEASE_GRANT) {
+            writes++;
+        }
+    }
+
+    /** The number of such commands since the start, from the clients of all members. Any thread. */
+    public long writes() {
+        return writes;
     }
 
     /** Looks the size up at once: other rows may have taken the place of all. Apply lane. */

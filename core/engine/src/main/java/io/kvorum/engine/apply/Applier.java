@@ -78,6 +78,7 @@ public final class Applier implements ReplicatedStateMachine {
     private volatile DeferringStorage deferred;
 
     private BooleanSupplier storageIsBackedUp = () -> false;
+    private Runnable awaitStorage = () -> {};
 
     private BiConsumer<CommittedEntry, List<RevisionChanges>> entryListener = (entry, changes) -> {};
 
@@ -117,6 +118,7 @@ public final class Applier implements ReplicatedStateMachine {
                 readLanes,
                 durability,
                 () -> (deferred != null && deferred.isFull()) || storageIsBackedUp.getAsBoolean(),
+                () -> awaitStorage.run(),
                 () -> components);
         this.hashes = new EntryHashes(lane, state, readLanes);
         this.slowLane = runtime.lane("snapshot", 16, LaneKind.BACKGROUND);
@@ -160,7 +162,8 @@ public final class Applier implements ReplicatedStateMachine {
     public void allowWritingBehind(WriteBehindStorage storage) {
         storage.queueWhile(space::lacksDiskSpace, new BackgroundWriter(runtime, storage)::wakeUp);
         storageIsBackedUp = storage::isBackedUp;
-        space.beforeMeasuring(storage::catchUp);
+        awaitStorage = storage::catchUp;
+        space.beforeMeasuring(awaitStorage);
     }
 
     /** The flushes of the storage. */
@@ -269,6 +272,7 @@ public final class Applier implements ReplicatedStateMachine {
         @Override
         public <Q extends MessageLite, A> void executed(Handler<Q, A> handler, Outcome<A> outcome) {
             meters.executed(begun, handler.operation(), outcome);
+            space.noteExecuted(handler.operation());
             Pending<Q, A> waiting = waitingFor(handler);
             if (waiting != null) {
                 answer(waiting, handler, outcome);

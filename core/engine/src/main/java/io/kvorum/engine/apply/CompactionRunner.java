@@ -32,6 +32,7 @@ final class CompactionRunner {
     private final ReadLanes readLanes;
     private final Durability durability;
     private final BooleanSupplier mustPause;
+    private final Runnable awaitStorage;
     private final Supplier<Component> components;
     private final List<Pending<?, ?>> waiters = new ArrayList<>();
     private final WriteBatch batch = new WriteBatch();
@@ -53,6 +54,7 @@ final class CompactionRunner {
             ReadLanes readLanes,
             Durability durability,
             BooleanSupplier mustPause,
+            Runnable awaitStorage,
             Supplier<Component> components) {
         this.config = config;
         this.runtime = runtime;
@@ -62,6 +64,7 @@ final class CompactionRunner {
         this.readLanes = readLanes;
         this.durability = durability;
         this.mustPause = mustPause;
+        this.awaitStorage = awaitStorage;
         this.components = components;
         this.meters = new CompactionMeters(runtime);
     }
@@ -139,7 +142,11 @@ final class CompactionRunner {
         meters.inIndex(() -> store.compactStep(
                 batch, config.compaction().batch(), config.limits().heapBytes()));
         if (batch.size() > 0) {
-            meters.inStorage(() -> backend.apply(batch));
+            meters.inStorage(() -> {
+                backend.apply(batch);
+                // Deletions are small but slow: if they queued up, a later write would wait for all of them.
+                awaitStorage.run();
+            });
         }
         batch.clear();
     }

@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
  * Accounts for the old data that the member keeps for single clients, and measures the limits for {@link YieldRule}.
  *
  * <p>A client yields when the last 5 seconds have used as much room as is left. Within 32 MiB of the disk's reserve, or 1/32 of another limit, it
- * gets 5 seconds to finish, or 3 during a physical compaction.
+ * gets 5 seconds to finish, or 3 during a physical compaction. Without recent or rejected writes, or such a request, none yields.
  *
  * <p>{@code RemovalGate} checks a {@link HistoryHold} every 100 ms. A {@link SnapshotHold} is checked every 250 ms while a download or an exporter has
  * a snapshot open; with a storage that reports no pinned bytes, none yields. An exporter's snapshot has no cursor open while it calls the exporter,
@@ -120,7 +120,7 @@ public final class Holds {
     /** Gives a client's rule the next measurement, and returns why the client must yield; empty if it need not. */
     Optional<String> shortage(Resource resource, YieldRule rule, long heldBytes, boolean awaited) {
         Room room = room(resource);
-        return rule.mustYield(runtime.clock().nanoseconds(), room, heldBytes, awaited)
+        return rule.mustYield(runtime.clock().nanoseconds(), room, space.writes(), heldBytes, awaited)
                 ? Optional.of(resource.description + " has only " + Math.max(0, room.free()) + " bytes left for writes")
                 : Optional.empty();
     }

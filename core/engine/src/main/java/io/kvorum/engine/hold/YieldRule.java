@@ -36,14 +36,27 @@ final class YieldRule {
 
     private boolean demanded;
     private long demandedSince;
+    private long knownWrites = -1;
+    private long busyUntil = Long.MIN_VALUE;
 
     /**
      * Takes the next measurement, and returns whether the client must yield now.
      *
+     * @param writes the number of writes that have arrived so far
      * @param held the bytes that yielding would free; {@link Long#MAX_VALUE} if unknown
      * @param awaited whether a request waits for them to be freed
      */
-    boolean mustYield(long nanos, Room room, long held, boolean awaited) {
+    boolean mustYield(long nanos, Room room, long writes, long held, boolean awaited) {
+        if (knownWrites >= 0 && writes != knownWrites) {
+            busyUntil = nanos + WINDOW_NANOS;
+        }
+        knownWrites = writes;
+        boolean rejecting = room.free() + room.allowance() <= 0;
+        // Room that is small from the start, or that another program takes, is no demand of this member's.
+        return isShort(nanos, room, held, awaited) && (nanos < busyUntil || rejecting || awaited);
+    }
+
+    private boolean isShort(long nanos, Room room, long held, boolean awaited) {
         if (held < room.negligible()) {
             // Otherwise the copy that a defragmentation writes would count as demand just when the client begins to
             // hold the original.

@@ -17,6 +17,7 @@ final class YieldRuleTest {
 
     private long allowance;
     private boolean awaited;
+    private IntToLongFunction writes = second -> second;
 
     @Test
     void noClientYieldsWhileTheRoomIsNotFalling() {
@@ -93,12 +94,34 @@ final class YieldRuleTest {
                 .isEmpty();
     }
 
+    @Test
+    void withoutWritersAClientYieldsOnlyToRejectedWritesOrAWaitingRequest() {
+        writes = second -> 7;
+        assertThat(secondOfYield(second -> 1, second -> UNKNOWN)).isEmpty();
+        assertThat(secondOfYield(second -> second == 9 ? 400 : 1_000, second -> UNKNOWN))
+                .isEmpty();
+        assertThat(secondOfYield(second -> -1, second -> UNKNOWN)).hasValue(5);
+        awaited = true;
+        assertThat(secondOfYield(second -> 1, second -> UNKNOWN)).hasValue(3);
+    }
+
+    @Test
+    void aWriteCountsForFiveSeconds() {
+        writes = second -> second < 20 ? 0 : 1;
+        assertThat(secondOfYield(second -> 1, second -> UNKNOWN)).hasValue(20);
+        assertThat(secondOfYield(second -> second < 24 ? 1_000 : 400, second -> UNKNOWN))
+                .hasValue(24);
+        assertThat(secondOfYield(second -> second < 25 ? 1_000 : 400, second -> UNKNOWN))
+                .isEmpty();
+    }
+
     private OptionalInt secondOfYield(IntToLongFunction free, IntToLongFunction held) {
         YieldRule rule = new YieldRule();
         return IntStream.range(0, 60)
                 .filter(second -> rule.mustYield(
                         Duration.ofSeconds(second).toNanos(),
                         new Room(free.applyAsLong(second), allowance, MARGIN, NEGLIGIBLE),
+                        writes.applyAsLong(second),
                         held.applyAsLong(second),
                         awaited))
                 .findFirst();

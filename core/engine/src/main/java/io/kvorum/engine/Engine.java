@@ -24,6 +24,7 @@ import io.kvorum.engine.config.SnapshotLoading;
 import io.kvorum.engine.corruption.CorruptionChecks;
 import io.kvorum.engine.export.ExportSettings;
 import io.kvorum.engine.export.Exports;
+import io.kvorum.engine.hold.AutoReclaim;
 import io.kvorum.engine.join.CorruptionRecovery;
 import io.kvorum.engine.join.JoinContext;
 import io.kvorum.engine.join.Joins;
@@ -288,6 +289,12 @@ public final class Engine {
         identification = wiring.identification();
         servicesWithoutRpcs = wiring.servicesWithoutRpcs(passwords);
         services = services(calls);
+        if (core.config.compaction().reclaimRetention().isPresent()
+                && gate.readOnly().isEmpty()) {
+            AutoReclaim reclaim = new AutoReclaim(core.config, core.holds, core.proposals, applier::flush);
+            components.add(reclaim);
+            ready.thenRun(() -> reclaim.start(core.progress::isDiverged));
+        }
         applier.start(components);
         core.proposals.start(consensus, core.runtime.lane("sweep", 16, LaneKind.UPKEEP));
         core.space.start(core.applyLane);

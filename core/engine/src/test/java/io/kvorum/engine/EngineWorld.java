@@ -336,7 +336,7 @@ final class EngineWorld {
                 new Timing(
                         Duration.ofMillis(100), Duration.ofSeconds(1), Duration.ofMinutes(10), Duration.ofSeconds(1)),
                 new Limits(1 << 20, 128, quotaBytes, 0),
-                new CompactionPace(100, Duration.ofMillis(10), retention),
+                new CompactionPace(100, Duration.ofMillis(10), retention, Optional.empty()),
                 new Reconfiguration(strict, 1),
                 AUTHENTICATION,
                 Upkeep.DEFAULT);

@@ -113,6 +113,9 @@ public final class SimulatedNode {
     private boolean forced;
     private Upkeep upkeep = new Upkeep(Duration.ofSeconds(5), true, Duration.ofSeconds(4), Duration.ofSeconds(3), true);
     private Reconfiguration reconfiguration = new Reconfiguration(true, 1);
+    private Optional<Duration> reclaimRetention = Optional.empty();
+    // Without the cache every read goes through index and storage, and nothing hangs on cache admission.
+    private Limits limits = new Limits(REQUEST_BYTES_MAX, 128, Limits.NO_QUOTA, 0);
 
     /** A node that is a cluster by itself. */
     public SimulatedNode(Simulation simulation, SimulatedNetwork network, Parts parts, MemberId id) {
@@ -193,6 +196,12 @@ public final class SimulatedNode {
     /** Takes effect at the next start. */
     public void setJoinPolicy(JoinPolicy policy) {
         reconfiguration = new Reconfiguration(true, 1, policy);
+    }
+
+    /** Sets the quota, the memory limit and {@code --auto-reclaim}. Takes effect at the next start. */
+    public void setSpace(long quotaBytes, long memoryBytes, Optional<Duration> retention) {
+        limits = new Limits(REQUEST_BYTES_MAX, 128, quotaBytes, 0, memoryBytes);
+        reclaimRetention = retention;
     }
 
     /** Whether the log was ever synced, after which the member may have voted or acknowledged entries. */
@@ -499,9 +508,8 @@ public final class SimulatedNode {
                 new MemberIdentity(id, CLUSTER_ID, name, List.of("http://client-" + id + ":2379"), "3.7.1"),
                 new Timing(
                         Duration.ofMillis(100), Duration.ofSeconds(1), Duration.ofMinutes(10), Duration.ofSeconds(1)),
-                // Without the cache every read goes through index and storage, and nothing hangs on cache admission.
-                new Limits(REQUEST_BYTES_MAX, 128, Limits.NO_QUOTA, 0),
-                new CompactionPace(50, Duration.ofMillis(10), HistoryRetention.ALL),
+                limits,
+                new CompactionPace(50, Duration.ofMillis(10), HistoryRetention.ALL, reclaimRetention),
                 reconfiguration,
                 AUTHENTICATION,
                 upkeep);

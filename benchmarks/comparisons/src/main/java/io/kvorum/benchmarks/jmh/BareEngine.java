@@ -30,6 +30,7 @@ import io.kvorum.tck.FixedConsensusContext;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /** An engine on the in-memory storage and consensus, which runs on the calling thread. */
 final class BareEngine {
@@ -49,7 +50,7 @@ final class BareEngine {
                                 Duration.ofMinutes(10),
                                 Duration.ofMinutes(1)),
                         new Limits(1 << 20, 128, Limits.NO_QUOTA, 64 << 20),
-                        new CompactionPace(1_000, Duration.ofMillis(10), HistoryRetention.ALL),
+                        new CompactionPace(1_000, Duration.ofMillis(10), HistoryRetention.ALL, Optional.empty()),
                         new Reconfiguration(true, 1),
                         Authentication.DEFAULT,
                         Upkeep.DEFAULT),

@@ -59,6 +59,7 @@ public final class SpaceCheck {
     private volatile long sampled;
     private volatile long writtenSince;
     private volatile long writes;
+    private long written;
     private volatile long pinned;
     private volatile long sampledRemoval = -1;
     private volatile long delayedRemoval = -1;
@@ -139,6 +140,17 @@ public final class SpaceCheck {
     /** Apply lane: so many bytes were written. */
     public void noteWritten(long bytes) {
         writtenSince += bytes;
+        written += bytes;
+    }
+
+    /** The sum of all such bytes. Apply lane. */
+    public long writtenBytes() {
+        return written;
+    }
+
+    /** The NOSPACE alarm that this member raises. */
+    public AlarmMember ownAlarm() {
+        return alarm;
     }
 
     /** Counts a command if it is of a kind that needs space. Apply lane. */

@@ -166,6 +166,11 @@ public final class Applier implements ReplicatedStateMachine {
         space.beforeMeasuring(awaitStorage);
     }
 
+    /** Flushes all that has been applied. Apply lane. */
+    public CompletionStage<Long> flush() {
+        return durability.request();
+    }
+
     /** The flushes of the storage. */
     public WorkCount flushes() {
         return durability.flushes();

@@ -98,7 +98,7 @@ record HealthRules(
         if (impaired.isEmpty()) {
             return alarms.isEmpty() && troubles.isEmpty() ? State.HEALTHY : State.DEGRADED;
         }
-        // A replacement clears the CORRUPT alarm, but only an operator clears NOSPACE.
+        // A replacement clears the CORRUPT alarm, but NOSPACE may need an operator.
         boolean healing = impaired.stream()
                 .allMatch(member -> HEALING.contains(member.getCondition())
                         && problemOf(member).isEmpty());

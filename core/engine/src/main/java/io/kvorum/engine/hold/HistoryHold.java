@@ -44,7 +44,8 @@ public final class HistoryHold {
         space.suspendQuotaUntilRemoved(freesSpace ? revision : -1);
         long held = freesSpace ? Long.MAX_VALUE : 0;
         Optional<String> shortage = rules.entrySet().stream()
-                .flatMap(rule -> holds.shortage(rule.getKey(), rule.getValue(), held, awaited).stream())
+                .flatMap(rule ->
+                        holds.shortage(rule.getKey(), rule.getValue(), held, awaited || holds.historyAwaited).stream())
                 .findFirst();
         shortage.ifPresent(reason -> holds.report(Holder.WATCHER, reason));
         return shortage.isEmpty();

@@ -56,14 +56,21 @@ public final class Holds {
         Resource(String description) {
             this.description = description;
         }
+
+        String describe(long freeBytes) {
+            return description + " has only " + Math.max(0, freeBytes) + " bytes left for writes";
+        }
     }
 
-    private final NodeRuntime runtime;
-    private final Lane applyLane;
-    private final long quotaBytes;
-    private final ReplicatedState state;
-    private final SpaceCheck space;
-    private final StateMemory memory;
+    final NodeRuntime runtime;
+    final Lane applyLane;
+    final long quotaBytes;
+    final ReplicatedState state;
+    final SpaceCheck space;
+    final StateMemory memory;
+
+    /** Whether {@link AutoReclaim} waits for compacted history to be removed, so that it can disarm the alarm. */
+    volatile boolean historyAwaited;
 
     public Holds(
             NodeRuntime runtime,
@@ -101,7 +108,7 @@ public final class Holds {
         return state.storage().heapBytes() > 0 ? Resource.MEMORY : Resource.DISK;
     }
 
-    private Room room(Resource resource) {
+    Room room(Resource resource) {
         return switch (resource) {
             case QUOTA -> {
                 long margin = quotaBytes / MARGIN_PARTS;
@@ -121,7 +128,7 @@ public final class Holds {
     Optional<String> shortage(Resource resource, YieldRule rule, long heldBytes, boolean awaited) {
         Room room = room(resource);
         return rule.mustYield(runtime.clock().nanoseconds(), room, space.writes(), heldBytes, awaited)
-                ? Optional.of(resource.description + " has only " + Math.max(0, room.free()) + " bytes left for writes")
+                ? Optional.of(resource.describe(room.free()))
                 : Optional.empty();
     }
 

@@ -68,6 +68,7 @@ public final class StateMemory implements Component {
     private volatile Limit limit;
     private volatile LongSupplier logBytes = () -> 0;
     private volatile long indexBytes;
+    private volatile long measuredRemoval = -1;
     private volatile long userBytes;
     private volatile long keptDeletionBytes;
     private volatile long keptIndexBytes;
@@ -129,6 +130,11 @@ public final class StateMemory implements Component {
     private long storageBytes() {
         long bytes = state.storage().heapBytes();
         return bytes - Math.min(bytes, uncountedRowBytes);
+    }
+
+    /** The last compaction revision whose effect {@link #bytes} includes. */
+    public long measuredRemoval() {
+        return measuredRemoval;
     }
 
     public Limit limit() {
@@ -263,6 +269,7 @@ public final class StateMemory implements Component {
             indexBytes = measured;
             keptDeletionBytes = state.storage().heapBytes() == 0 ? 0 : index.keptRowBytes();
             keptIndexBytes = measured + state.storage().heapBytes() > limitBytes / 4 ? index.keptIndexBytes() : 0;
+            measuredRemoval = index.compacted();
         }
         long keptByParts =
                 state.parts().stream().mapToLong(ReplicatedPart::keptRowBytes).sum();

@@ -28,6 +28,7 @@ import io.kvorum.server.token.TokenOptions;
 import io.kvorum.server.token.TokenSetup;
 import io.kvorum.state.heap.HeapFraction;
 import java.time.Duration;
+import java.util.Optional;
 
 /** Turns settings into what the engine is told; a 0 that means "the default" becomes the default. */
 public final class EngineSettings {
@@ -72,7 +73,9 @@ public final class EngineSettings {
                 new CompactionPace(
                         batch == 0 ? COMPACTION_BATCH_DEFAULT : (int) batch,
                         pause.isZero() ? COMPACTION_PAUSE_DEFAULT : pause,
-                        retention(configuration)),
+                        retention(configuration),
+                        Optional.of(configuration.get(ClusterSettings.AUTO_RECLAIM_RETENTION))
+                                .filter(time -> configuration.get(ClusterSettings.AUTO_RECLAIM))),
                 new Reconfiguration(
                         configuration.get(ClusterSettings.STRICT_RECONFIG_CHECK),
                         configuration.get(TuningSettings.MAX_LEARNERS).intValue(),

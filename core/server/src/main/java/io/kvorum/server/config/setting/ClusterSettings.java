@@ -38,6 +38,14 @@ public final class ClusterSettings {
             "0",
             "History that automatic compaction keeps: a duration or a number of hours in periodic mode, a"
                     + " number of revisions in revision mode; 0 disables it.");
+    public static final ConfigKey<Boolean> AUTO_RECLAIM = ConfigKey.bool(
+            "auto-reclaim",
+            false,
+            "Compacts the oldest history when the quota, the memory limit or the disk runs short, and disarms this"
+                    + " member's NOSPACE alarm when there is room again.");
+    public static final ConfigKey<Duration> AUTO_RECLAIM_RETENTION = ConfigKey.duration(
+                    "auto-reclaim-retention", Duration.ofSeconds(30), "History that --auto-reclaim never removes.")
+            .withCheck(time -> !time.isNegative(), "must not be negative");
     public static final ConfigKey<String> DISCOVERY_SRV = ConfigKey.text(
             "discovery-srv", "", "DNS domain whose SRV records list the members of the initial cluster.");
     public static final ConfigKey<String> DISCOVERY_SRV_NAME =
@@ -119,6 +127,8 @@ public final class ClusterSettings {
                 Setting.active(CLUSTERING, STRICT_RECONFIG_CHECK),
                 Setting.active(CLUSTERING, AUTO_COMPACTION_MODE),
                 Setting.active(CLUSTERING, AUTO_COMPACTION_RETENTION),
+                Setting.active(CLUSTERING, AUTO_RECLAIM),
+                Setting.active(CLUSTERING, AUTO_RECLAIM_RETENTION),
                 Setting.ignored(
                         CLUSTERING,
                         ConfigKey.text("v2-deprecation", "write-only", "Deprecation stage of etcd's v2 store."),

@@ -41,6 +41,24 @@ tests:
           - labels: ALERTS{alertname="KvorumClientMemoryShort", alertstate="firing", severity="warning", instance="ill"}
             value: 1
 
+  - name: reclaimed history
+    interval: 1m
+    input_series:
+      - series: kvorum_auto_reclaim_compactions_total{instance="ill"}
+        values: 0x10 1x80
+      - series: kvorum_auto_reclaim_compactions_total{instance="well"}
+        values: 5x90
+    promql_expr_test:
+      - expr: ALERTS{alertstate="firing"}
+        eval_time: 9m
+      - expr: ALERTS{alertstate="firing"}
+        eval_time: 20m
+        exp_samples:
+          - labels: ALERTS{alertname="KvorumHistoryReclaimed", alertstate="firing", severity="warning", instance="ill"}
+            value: 1
+      - expr: ALERTS{alertstate="firing"}
+        eval_time: 80m
+
   - name: restarts
     interval: 1m
     input_series:

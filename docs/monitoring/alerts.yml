@@ -78,8 +78,18 @@ groups:
         annotations:
           summary: Keys, leases and users take over 80% of their memory limit on {{ $labels.instance }}.
           description: >-
-            Writes are rejected at the limit (--state-memory-bytes). Compact the history, delete keys and compact again, or
+            Writes are rejected at the limit (--state-memory-bytes). Set --auto-reclaim, delete keys and compact, or
             restart the members with a larger heap.
+
+      - alert: KvorumHistoryReclaimed
+        expr: increase(kvorum_auto_reclaim_compactions_total[1h]) > 0
+        labels:
+          severity: warning
+        annotations:
+          summary: The member {{ $labels.instance }} has compacted history early, because space was running out.
+          description: >-
+            --auto-reclaim keeps writes going, but clients can read less history. The member's log names the limit. Raise
+            it, delete keys, or compact more often.
 
       - alert: KvorumCertificateExpiresSoon
         # Lower the 14 days if your certificates are renewed later than that.

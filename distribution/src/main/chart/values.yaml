@@ -37,6 +37,12 @@ autoCompaction:
   # History to keep: a duration such as 1h, or a number of revisions. Empty disables auto-compaction.
   retention: ""
 
+# Compacts the oldest history early when the quota, the memory limit or the volume runs short, and disarms the NOSPACE alarm
+autoReclaim:
+  enabled: false
+  # History that it never removes, such as 2m. Empty selects the server's default.
+  retention: ""
+
 auth:
   # A Secret whose entry "password" is the password of the user root. Setting it enables authentication.
   rootPasswordSecret: ""

@@ -109,6 +109,13 @@ instead. A rule of the operator replaces this one.
 - --auto-compaction-mode={{ $compaction.mode | default "periodic" }}
 - {{ printf "--auto-compaction-retention=%s" (include "kvorum.text" .) | quote }}
 {{- end }}
+{{- $reclaim := .Values.autoReclaim | default dict }}
+{{- if $reclaim.enabled }}
+- --auto-reclaim=true
+{{- with $reclaim.retention }}
+- --auto-reclaim-retention={{ . }}
+{{- end }}
+{{- end }}
 {{- if (.Values.archive | default dict).url }}
 {{ include "kvorum.archive.arguments" .Values.archive }}
 {{- end }}

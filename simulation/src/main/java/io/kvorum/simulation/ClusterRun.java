@@ -40,6 +40,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
@@ -78,6 +79,8 @@ public final class ClusterRun {
     private final JoinPolicy joinPolicy;
     /** Null unless the settings ask for it. */
     private final SelfHealing healing;
+
+    private Consumer<SimulatedNode> configureMember = node -> {};
 
     /** A cluster under the faults that the seed draws. */
     public ClusterRun(long seed, SimulationSettings settings) {
@@ -236,6 +239,13 @@ public final class ClusterRun {
         return this;
     }
 
+    /** Configures the founders, and each member that is added later, before its first start. */
+    ClusterRun withEachMember(Consumer<SimulatedNode> configure) {
+        fleet.nodes().forEach(configure);
+        configureMember = configure;
+        return this;
+    }
+
     Recorder recorder() {
         return recorder;
     }
@@ -255,6 +265,7 @@ public final class ClusterRun {
         if (settings.selfHealing()) {
             node.setJoinPolicy(joinPolicy);
         }
+        configureMember.accept(node);
         fleet.add(node);
         return node;
     }

@@ -1,0 +1,157 @@
+package io.kvorum.engine.hold;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kvorum.engine.hold.Holds.Resource;
+import io.kvorum.engine.hold.ReclaimRule.Compact;
+import io.kvorum.engine.hold.ReclaimRule.Decision;
+import io.kvorum.engine.hold.ReclaimRule.Disarm;
+import io.kvorum.engine.hold.ReclaimRule.Reading;
+import io.kvorum.engine.hold.ReclaimRule.Store;
+import io.kvorum.engine.hold.ReclaimRule.Stuck;
+import io.kvorum.engine.hold.ReclaimRule.Usage;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** The limit is a million bytes. Each revision overwrites one byte, and a compaction takes effect at once unless it is delayed. */
+final class ReclaimRuleTest {
+    private static final long LIMIT = 1_000_000;
+    private static final long MARGIN = LIMIT / 32;
+    private static final Duration TICK = Duration.ofMillis(100);
+
+    private final List<Compact> compactions = new ArrayList<>();
+    private final List<Decision> others = new ArrayList<>();
+    private ReclaimRule rule;
+    private long nanos;
+    private long live;
+    private long foreign;
+    private long oldest = 1;
+    private long removed = 1;
+    private long revision = 1;
+    private long leastFree = LIMIT;
+    private boolean delayed;
+    private boolean alarmed;
+
+    @Test
+    void nothingIsRemovedWhileAQuarterIsFreeAndTheRoomFallsSlowly() {
+        start(100_000, 30);
+        write(1_000, 649);
+        assertThat(compactions).isEmpty();
+
+        write(1_000, 2);
+        assertThat(compactions).hasSize(1);
+    }
+
+    @Test
+    void slowWritersKeepTwoThirdsOfTheirHistoryEvenAfterHours() {
+        start(0, 30);
+        write(100, 7_510);
+
+        assertThat(compactions).hasSize(1);
+        assertThat(revision - oldest).isBetween(470_000L, 502_000L);
+        assertThat(compactions.get(0).kept().toSeconds()).isBetween(4_700L, 5_020L);
+    }
+
+    @Test
+    void fastWritersGetACompactionSecondsBeforeTheLimit() {
+        start(0, 1);
+        write(200_000, 60);
+
+        assertThat(leastFree).isGreaterThan(400_000);
+    }
+
+    @Test
+    void anotherProgramsFileIsNoDemandUntilLessThanAQuarterIsFree() {
+        start(0, 1);
+        write(1_000, 200);
+        foreign = 500_000;
+        write(1_000, 10);
+        assertThat(compactions).isEmpty();
+
+        foreign = 600_000;
+        write(1_000, 1);
+        assertThat(compactions).hasSize(1);
+    }
+
+    @Test
+    void aStoreThatIsMostlyLiveIsCompactedOnlyForAQuarterOfItsRoom() {
+        start(800_000, 30);
+        write(0, 31);
+        compactions.clear();
+        write(200, 2_000);
+
+        assertThat(compactions).as("once for each 40,000 bytes").hasSizeBetween(9, 11);
+        assertThat(others).isNotEmpty().allMatch(decision -> decision instanceof Stuck stuck && stuck.liveData());
+    }
+
+    @Test
+    void historyFromBeforeTheStartIsYoungAndThenGoesInParts() {
+        revision = 1_000_001;
+        start(0, 30);
+        write(0, 29);
+        assertThat(compactions).isEmpty();
+        assertThat(others).isNotEmpty().allMatch(decision -> decision instanceof Stuck stuck && !stuck.liveData());
+
+        write(0, 10);
+        assertThat(compactions).hasSize(1);
+        assertThat(revision - oldest).isBetween(600_000L, 700_000L);
+    }
+
+    @Test
+    void aRoundTakesEffectBeforeTheNextUnlessFastWritersAreAboutToBeRejected() {
+        start(0, 1);
+        delayed = true;
+        write(10_000, 95);
+        assertThat(compactions).hasSize(1);
+
+        write(100_000, 1);
+        assertThat(compactions).hasSizeGreaterThan(1);
+    }
+
+    @Test
+    void theAlarmIsDisarmedOnlyAfterAMarginHasBeenFreeForTwoSeconds() {
+        alarmed = true;
+        start(LIMIT - MARGIN + 1, 30);
+        write(0, 10);
+        for (int second = 0; second < 10; second++) {
+            foreign = second % 2 == 0 ? -LIMIT / 2 : 0;
+            write(0, 1);
+        }
+        assertThat(others).doesNotContain(new Disarm());
+
+        live--;
+        write(0, 2);
+        assertThat(others).contains(new Disarm());
+    }
+
+    private void start(long liveBytes, int retentionSeconds) {
+        live = liveBytes;
+        rule = new ReclaimRule(Duration.ofSeconds(retentionSeconds), reading());
+    }
+
+    private void write(long bytesPerSecond, int seconds) {
+        for (int tick = 0; tick < 10 * seconds; tick++) {
+            nanos += TICK.toNanos();
+            revision += bytesPerSecond / 10;
+            rule.decide(reading()).ifPresent(decision -> {
+                if (decision instanceof Compact compact) {
+                    compactions.add(compact);
+                    oldest = compact.revision();
+                    removed = delayed ? removed : oldest;
+                } else {
+                    others.add(decision);
+                }
+            });
+        }
+    }
+
+    private Reading reading() {
+        long bytes = live + revision - removed;
+        long free = LIMIT - bytes - foreign;
+        leastFree = Math.min(leastFree, free);
+        Usage usage = new Usage(Resource.DISK, free, LIMIT, MARGIN, MARGIN, removed == oldest);
+        return new Reading(nanos, new Store(oldest, revision, 1, bytes, revision), List.of(usage), alarmed);
+    }
+}

@@ -33,6 +33,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
@@ -225,6 +226,29 @@ final class StandbyTest {
         standby = start(following());
         awaitRevision(standby.client(), newest);
         assertThat(hash(standby)).isEqualTo(expected);
+    }
+
+    /** A gap would need a second base snapshot, and would cancel the standby's watcher. */
+    @Test
+    void followsAPrimaryThatReclaimsSpace() {
+        UnaryOperator<Kvorum.Builder> reclaiming = builder -> builder.setting("quota-backend-bytes", "8388608")
+                .setting("auto-reclaim", "true")
+                .setting("auto-reclaim-retention", "0s");
+        Kvorum primary = start(reclaiming.apply(archiving()));
+        Kvorum standby = start(reclaiming.apply(following()));
+        try (Watcher watcher = watch(standby, 2)) {
+            for (int i = 0; i < 300; i++) {
+                long revision = primary.client().put("key", "v".repeat(40_000));
+                assertThat(nextRevision(watcher)).isEqualTo(revision);
+            }
+        }
+
+        Await.until(() -> hash(standby) == hash(primary), 60, "the same history on the standby");
+        assertThatThrownBy(() -> standby.client()
+                        .kv()
+                        .range(STALE_READ.toBuilder().setRevision(2).build()))
+                .hasMessageContaining("compacted");
+        assertThat(objects("base")).hasSize(1);
     }
 
     /** The objects of one kind in all timelines. */

@@ -32,6 +32,8 @@ final class MonitoringTest {
                             directory.resolve("data"),
                             "archive",
                             directory.resolve("archive").toString(),
+                            "auto-reclaim",
+                            "true",
                             "rate-limits",
                             "writes=100/s")
                     .clientEndpoint();

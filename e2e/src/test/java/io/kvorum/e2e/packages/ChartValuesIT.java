@@ -47,6 +47,7 @@ final class ChartValuesIT {
                 "restore.archive.revision=latest",
                 "autoCompaction.mode=daily",
                 "autoCompaction.retention=7d",
+                "autoReclaim.retention=30",
                 "journal.url=postgres://db/kvorum",
                 "networkPolicy.enabled=yes",
                 "tls.issuer=ca",
@@ -274,6 +275,7 @@ final class ChartValuesIT {
                 podLabels: {team: 7, app.kubernetes.io/name: other}
                 extraEnv: [{name: LIMIT, value: 1000000}, {name: FLAG, value: false}, {name: EMPTY}]
                 autoCompaction: {mode: revision, retention: 1000000}
+                autoReclaim: {enabled: true, retention: 2m}
                 arguments: [--max-txn-ops, 256]
                 tls: {secret: "0123"}
                 """);
@@ -293,6 +295,8 @@ final class ChartValuesIT {
                 .endsWith(
                         "--auto-compaction-mode=revision",
                         "--auto-compaction-retention=1000000",
+                        "--auto-reclaim=true",
+                        "--auto-reclaim-retention=2m",
                         "--max-txn-ops",
                         "256");
         assertThat(template.at("spec").named("volumes", "client-tls").text("secret", "secretName"))

@@ -128,7 +128,8 @@ public final class AutoReclaim implements Component {
         } else if (decision instanceof ReclaimRule.Stuck stuck && stuck.liveData()) {
             warn("cannot remove live data", stuck.cause(), "History is not the cause; delete keys or make more room");
         } else if (decision instanceof ReclaimRule.Stuck stuck) {
-            warn("cannot remove recent history", stuck.cause(), "Shorten --auto-reclaim-retention or make more room");
+            String advice = "If this recurs, shorten --auto-reclaim-retention or make more room";
+            warn("cannot compact the recent writes yet", stuck.cause(), advice);
         } else {
             AlarmRequest.Builder request = AlarmRequest.newBuilder()
                     .setAction(AlarmRequest.AlarmAction.DEACTIVATE)

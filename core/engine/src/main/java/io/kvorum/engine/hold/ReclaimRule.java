@@ -21,6 +21,7 @@ final class ReclaimRule {
     private static final int AMPLIFICATION_MAX = 8;
 
     private static final long DISARM_DELAY_NANOS = Duration.ofSeconds(2).toNanos();
+    private static final long SMALL_GAIN_PAUSE_NANOS = Duration.ofSeconds(10).toNanos();
 
     /**
      * One limit, in bytes.
@@ -55,6 +56,7 @@ final class ReclaimRule {
     private double written;
     private Reading last;
     private long lastWithoutRoom;
+    private long lastCompaction;
 
     ReclaimRule(Duration retention, Reading first) {
         Store store = first.store();
@@ -62,6 +64,7 @@ final class ReclaimRule {
         timeline = new HistoryTimeline(first.nanos(), store.oldest(), store.revision(), store.bytes());
         last = first;
         lastWithoutRoom = first.nanos();
+        lastCompaction = first.nanos() - SMALL_GAIN_PAUSE_NANOS;
     }
 
     /** Takes the next measurement, which has the same limits in the same order, and returns what is due. */
@@ -91,6 +94,9 @@ final class ReclaimRule {
                 lastWithoutRoom = now.nanos();
             }
         }
+        if (now.store().oldest() > before.oldest()) {
+            lastCompaction = now.nanos();
+        }
         last = now;
     }
 
@@ -101,7 +107,8 @@ final class ReclaimRule {
         List<Sample> history = timeline.after(last.store().oldest());
         double all = history.isEmpty() ? 0 : history.get(history.size() - 1).bytes();
         // The less room is left, the smaller the gain that is worth a compaction.
-        double gainMin = blocking ? 0 : usage.free() / 4.0;
+        boolean justCompacted = last.nanos() - lastCompaction < SMALL_GAIN_PAUSE_NANOS;
+        double gainMin = Math.max(blocking ? 0 : usage.free() / 4.0, justCompacted ? usage.limit() / 64.0 : 0);
         double wanted = Math.max(Math.max(gainMin, shortfall(usage)), all / 3);
         Optional<Sample> target = history.stream()
                 .filter(sample -> last.nanos() - sample.nanos() >= retentionNanos && sample.bytes() >= gainMin)

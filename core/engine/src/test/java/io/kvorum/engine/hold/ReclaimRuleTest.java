@@ -86,6 +86,16 @@ final class ReclaimRuleTest {
         assertThat(others).isNotEmpty().allMatch(decision -> decision instanceof Stuck stuck && stuck.liveData());
     }
 
+    /** The other members accept writes, so there is always some history to remove. */
+    @Test
+    void aMemberThatStaysFullCompactsForLittleGainOnlyEveryTenSeconds() {
+        foreign = LIMIT;
+        start(0, 1);
+        write(100, 60);
+
+        assertThat(compactions).hasSizeBetween(5, 6);
+    }
+
     @Test
     void historyFromBeforeTheStartIsYoungAndThenGoesInParts() {
         revision = 1_000_001;

@@ -28,7 +28,13 @@ final class ReclaimLimitsIT {
 
     @Test
     void historyNeverFillsTheMemoryOfTheInMemoryStorage() {
-        overwrite(directory, 10_000, "--state-memory-bytes", "--storage=memory", "--wal=memory", "--state-memory-bytes=67108864");
+        overwrite(
+                directory,
+                10_000,
+                "--state-memory-bytes",
+                "--storage=memory",
+                "--wal=memory",
+                "--state-memory-bytes=67108864");
     }
 
     private static void overwrite(Path home, int count, String limit, String... flags) {

@@ -29,7 +29,7 @@ final class ReclaimRule {
      * @param disarmRoom the room without which the alarm stays
      * @param settled whether the measurement shows the effect of all compactions so far
      */
-    record Usage(Resource resource, long free, long limit, long margin, long disarmRoom, boolean settled) {}
+    record Usage(Resource resource, long free, long limit, double margin, long disarmRoom, boolean settled) {}
 
     /** The oldest and newest readable revisions, the live keys, the size, and the bytes written since the start. */
     record Store(long oldest, long revision, long keys, long bytes, long written) {}

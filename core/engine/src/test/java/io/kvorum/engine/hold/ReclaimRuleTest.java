@@ -23,7 +23,6 @@ final class ReclaimRuleTest {
 
     private final List<Compact> compactions = new ArrayList<>();
     private final List<Decision> others = new ArrayList<>();
-    private ReclaimRule rule;
     private long nanos;
     private long live;
     private long foreign;
@@ -33,6 +32,7 @@ final class ReclaimRuleTest {
     private long leastFree = LIMIT;
     private boolean delayed;
     private boolean alarmed;
+    private ReclaimRule rule = new ReclaimRule(Duration.ZERO, reading());
 
     @Test
     void nothingIsRemovedWhileAQuarterIsFreeAndTheRoomFallsSlowly() {

@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
  * Accounts for the old data that the member keeps for single clients, and measures the limits for {@link YieldRule}.
  *
  * <p>A client yields when the last 5 seconds have used as much room as is left. Within 32 MiB of the disk's reserve, or 1/32 of another limit, it
- * gets 5 seconds to finish, or 3 during a physical compaction.
+ * gets 5 seconds to finish, or 3 during a physical compaction. Without recent or rejected writes, or such a request, none yields.
  *
  * <p>{@code RemovalGate} checks a {@link HistoryHold} every 100 ms. A {@link SnapshotHold} is checked every 250 ms while a download or an exporter has
  * a snapshot open; with a storage that reports no pinned bytes, none yields. An exporter's snapshot has no cursor open while it calls the exporter,
@@ -56,14 +56,21 @@ public final class Holds {
         Resource(String description) {
             this.description = description;
         }
+
+        String describe(long freeBytes) {
+            return description + " has only " + Math.max(0, freeBytes) + " bytes left for writes";
+        }
     }
 
-    private final NodeRuntime runtime;
-    private final Lane applyLane;
-    private final long quotaBytes;
-    private final ReplicatedState state;
-    private final SpaceCheck space;
-    private final StateMemory memory;
+    final NodeRuntime runtime;
+    final Lane applyLane;
+    final long quotaBytes;
+    final ReplicatedState state;
+    final SpaceCheck space;
+    final StateMemory memory;
+
+    /** Whether {@link AutoReclaim} waits for compacted history to be removed, so that it can disarm the alarm. */
+    volatile boolean historyAwaited;
 
     public Holds(
             NodeRuntime runtime,
@@ -101,7 +108,7 @@ public final class Holds {
         return state.storage().heapBytes() > 0 ? Resource.MEMORY : Resource.DISK;
     }
 
-    private Room room(Resource resource) {
+    Room room(Resource resource) {
         return switch (resource) {
             case QUOTA -> {
                 long margin = quotaBytes / MARGIN_PARTS;
@@ -120,8 +127,8 @@ public final class Holds {
     /** Gives a client's rule the next measurement, and returns why the client must yield; empty if it need not. */
     Optional<String> shortage(Resource resource, YieldRule rule, long heldBytes, boolean awaited) {
         Room room = room(resource);
-        return rule.mustYield(runtime.clock().nanoseconds(), room, heldBytes, awaited)
-                ? Optional.of(resource.description + " has only " + Math.max(0, room.free()) + " bytes left for writes")
+        return rule.mustYield(runtime.clock().nanoseconds(), room, space.writes(), heldBytes, awaited)
+                ? Optional.of(resource.describe(room.free()))
                 : Optional.empty();
     }
 

@@ -108,17 +108,41 @@ class LongCallsTest {
         enter(Wait.LOCK, 1, users.as("root"));
         EngineWorld.Answer<?> waiting = enter(Wait.LOCK, 2, users.as("local"));
         EngineWorld.Answer<?> next = enter(Wait.LOCK, 3, users.as("root"));
-        AuthUserChangePasswordRequest change = AuthUserChangePasswordRequest.newBuilder()
-                .setName("local")
-                .setPassword("new")
-                .build();
-        engines.call(users.auth()::userChangePassword, change, users.as("root"));
+        changePassword();
 
         revokeLease(1);
 
         assertThatThrownBy(waiting::get).hasMessage(ErrorCode.INVALID_AUTH_TOKEN.text());
         next.get();
         assertThat(queue()).containsExactly("a/3");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void r366_aRejectedWaiterLeavesTheKeyToAnotherCallWithTheSameLease(Wait wait) {
+        enter(wait, 1, users.as("root"));
+        EngineWorld.Answer<?> rejected = enter(wait, 2, users.as("local"));
+        changePassword();
+        EngineWorld.Answer<?> sharing = enterAgain(wait, 2, users.as("root"));
+        EngineWorld.Answer<?> next = enter(wait, 3, users.as("root"));
+
+        revokeLease(1);
+
+        assertThatThrownBy(rejected::get).hasMessage(ErrorCode.INVALID_AUTH_TOKEN.text());
+        sharing.get();
+        assertThat(next.isOver()).isFalse();
+        assertThat(queue()).containsExactly("a/2", "a/3");
+    }
+
+    @Test
+    void r366_aSharedKeyIsDeletedWhenAllItsCallsHaveFailed() {
+        enter(Wait.LOCK, 1, users.as("root"));
+        enter(Wait.LOCK, 2, users.as("local"));
+        enterAgain(Wait.LOCK, 2, users.as("local"));
+
+        revokeRole();
+
+        assertThat(queue()).containsExactly("a/1");
     }
 
     @Test
@@ -212,6 +236,10 @@ class LongCallsTest {
         LeaseGrantRequest grant =
                 LeaseGrantRequest.newBuilder().setID(lease).setTTL(3_600).build();
         engines.call(world.service(Lease.class)::grant, grant, users.as("root"));
+        return enterAgain(wait, lease, caller);
+    }
+
+    private EngineWorld.Answer<?> enterAgain(Wait wait, long lease, RequestContext caller) {
         EngineWorld.Answer<?> answer = wait == Wait.LOCK
                 ? engines.begin(
                         world.service(Lock.class)::lock,
@@ -236,6 +264,14 @@ class LongCallsTest {
                 LeaseRevokeRequest.newBuilder().setID(lease).build();
         engines.call(world.service(Lease.class)::revoke, request, users.as("root"));
         engines.run(SECOND);
+    }
+
+    private void changePassword() {
+        AuthUserChangePasswordRequest change = AuthUserChangePasswordRequest.newBuilder()
+                .setName("local")
+                .setPassword("new")
+                .build();
+        engines.call(users.auth()::userChangePassword, change, users.as("root"));
     }
 
     private void revokeRole() {

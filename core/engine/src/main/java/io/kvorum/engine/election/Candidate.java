@@ -31,6 +31,7 @@ final class Candidate {
     private ByteString key;
     private Place place;
     private boolean over;
+    private boolean shared;
 
     /**
      * What was won.
@@ -71,6 +72,7 @@ final class Candidate {
 
     private void enterWith(long lease) {
         key = QueueKeys.key(name, lease);
+        keys.shared().add(key);
         // Also if the call ends meanwhile: the key is there then, and must go (R366).
         keys.enter(
                 caller,
@@ -118,13 +120,17 @@ final class Candidate {
     }
 
     private void win() {
-        end();
+        end(/* won= */ true);
         reply.complete(place);
     }
 
     private void leave() {
-        // Nobody would know that this key has come to its turn.
-        keys.access().evict(caller, place);
+        if (shared) {
+            // A caller that has been rejected must not delete the key of a call that is still valid.
+            keys.leave(new CleanupContext(caller), place, Reply.of(left -> {}, failure -> {}));
+        } else {
+            keys.access().evict(caller, place);
+        }
     }
 
     private void awaitOlder() {
@@ -159,15 +165,16 @@ final class Candidate {
         if (over) {
             return;
         }
-        end();
+        end(/* won= */ false);
         if (place != null) {
             leave();
         }
         reply.fail(failure);
     }
 
-    private void end() {
+    private void end(boolean won) {
         over = true;
+        shared = key != null && keys.shared().remove(key, won);
         registration.remove();
         if (older != null) {
             older.close();

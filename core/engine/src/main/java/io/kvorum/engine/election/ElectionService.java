@@ -29,7 +29,7 @@ public final class ElectionService implements Election {
     private final QueueKeys keys;
 
     public ElectionService(Kv kv, Lease lease, Watch watch, QueueAccess access) {
-        this.keys = new QueueKeys(kv, lease, watch, access);
+        this.keys = new QueueKeys(kv, lease, watch, access, new SharedKeys());
     }
 
     @Override

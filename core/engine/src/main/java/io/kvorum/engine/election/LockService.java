@@ -24,7 +24,7 @@ public final class LockService implements Lock {
     private final QueueKeys keys;
 
     public LockService(Kv kv, Lease lease, Watch watch, QueueAccess access) {
-        this.keys = new QueueKeys(kv, lease, watch, access);
+        this.keys = new QueueKeys(kv, lease, watch, access, new SharedKeys());
     }
 
     @Override

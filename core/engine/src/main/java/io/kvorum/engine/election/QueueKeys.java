@@ -22,7 +22,7 @@ import io.kvorum.api.etcdserverpb.RequestOp;
 import io.kvorum.api.etcdserverpb.TxnRequest;
 
 /** The keys of those who want a lock or to lead: {@code <name>/<lease in hex>} (R361, R370), and what is done with them. */
-record QueueKeys(Kv kv, Lease lease, Watch watch, QueueAccess access) {
+record QueueKeys(Kv kv, Lease lease, Watch watch, QueueAccess access, SharedKeys shared) {
     private static final ByteString SLASH = ByteString.copyFromUtf8("/");
     private static final ByteString AFTER_SLASH = ByteString.copyFromUtf8("0");
     private static final long LEASE_SECONDS = 60;

@@ -68,6 +68,15 @@ final class SnapshotSaveTest {
                 .hasSize(others.size() + 1);
     }
 
+    @Test
+    void savesUnderANameThatLeavesNoRoomForASuffix(@TempDir Path directory) {
+        String name = "n".repeat(250);
+        try (Kvorum server = Kvorum.embedded().inMemory().port(0).start()) {
+            CommandRun.ctl(directory, "snapshot save " + name + " --endpoints=" + server.clientEndpoint());
+        }
+        assertThat(directory.toFile().list()).containsExactly(name);
+    }
+
     private static void assertWhole(Path backup) throws IOException, NoSuchAlgorithmException {
         byte[] content = Files.readAllBytes(backup);
         assertThat(content.length).isGreaterThan(32);

@@ -4,6 +4,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -22,6 +23,9 @@ final class PartFiles {
     /** Far behind the content, because Windows denies writes to a locked range. */
     private static final long LOCKED_BYTE = 1L << 62;
 
+    /** Leaves room for the suffix in a file name of 255 bytes. */
+    private static final int STEM_BYTES_MAX = 234;
+
     private static final Duration IDLE_MAX = Duration.ofHours(1);
 
     private PartFiles() {}
@@ -29,10 +33,15 @@ final class PartFiles {
     /** Deletes the abandoned temporary files for a target, and returns the name for a new one. */
     static Path prepare(Path target) {
         Path file = target.toAbsolutePath();
-        Pattern names = Pattern.compile(Pattern.quote(file.getFileName() + ".") + "(kvorum-\\p{XDigit}+\\.)?part");
-        Path part = Path.of(file + ".kvorum-" + UUID.randomUUID().toString().substring(0, 8) + ".part");
+        String stem = String.valueOf(file.getFileName());
+        while (stem.getBytes(StandardCharsets.UTF_8).length > STEM_BYTES_MAX) {
+            stem = stem.substring(0, stem.offsetByCodePoints(stem.length(), -1));
+        }
+        Pattern names = Pattern.compile(Pattern.quote(stem + ".") + "(kvorum-\\p{XDigit}+\\.)?part");
+        Path part = file.resolveSibling(
+                stem + ".kvorum-" + UUID.randomUUID().toString().substring(0, 8) + ".part");
         try (DirectoryStream<Path> found = Files.newDirectoryStream(
-                part.getParent(),
+                part.toAbsolutePath().getParent(),
                 path -> names.matcher(path.getFileName().toString()).matches())) {
             found.forEach(PartFiles::deleteIfAbandoned);
         } catch (IOException | DirectoryIteratorException ignored) {

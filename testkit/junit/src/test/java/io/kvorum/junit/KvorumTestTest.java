@@ -77,6 +77,11 @@ final class KvorumTestTest {
     }
 
     @Test
+    void resolvesParametersForAnExtensionThatDelegatesToIt() {
+        run(WithADelegatingExtension.class, 1);
+    }
+
+    @Test
     void aClusterForEachTestCannotBeHadBeforeThem() {
         Events events = EngineTestKit.engine("junit-jupiter")
                 .selectors(selectClass(TooEarly.class))
@@ -227,6 +232,28 @@ final class KvorumTestTest {
             assertThat(text).isEqualTo("injected");
             assertThat(none).isNull();
             assertThat(endpoints).isEqualTo(etcd.endpoints());
+        }
+    }
+
+    static final class Delegating implements ParameterResolver {
+        private final KvorumExtension etcd = KvorumExtension.of(KvorumCluster.of(1));
+
+        @Override
+        public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
+            return etcd.supportsParameter(parameter, context);
+        }
+
+        @Override
+        public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
+            return etcd.resolveParameter(parameter, context);
+        }
+    }
+
+    @ExtendWith(Delegating.class)
+    static class WithADelegatingExtension {
+        @Test
+        void getsTheCluster(KvorumCluster etcd) {
+            assertThat(etcd.endpoints()).isNotEmpty();
         }
     }
 

@@ -10,11 +10,13 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.kvorum.examples.sameprocess.SameProcessPlugin;
 import io.kvorum.examples.tcp.TcpPlugin;
+import io.kvorum.formats.ServerUrl;
 import io.kvorum.server.Kvorum;
 import io.kvorum.spi.ComponentException;
 import io.kvorum.spi.KvorumPlugin;
 import io.kvorum.spi.SpiVersion;
 import io.kvorum.spi.config.Config;
+import io.kvorum.spi.peer.NoPeers;
 import io.kvorum.spi.peer.PeerContext;
 import io.kvorum.spi.peer.PeerTransport;
 import io.kvorum.spi.peer.PeerTransportFactory;
@@ -24,6 +26,9 @@ import io.kvorum.tck.certificate.TestAuthority;
 import io.kvorum.tck.peer.PeerTransportContract;
 import io.kvorum.testing.FreePorts;
 import java.lang.reflect.Proxy;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -171,6 +176,31 @@ final class PeerTlsEvidenceTest {
         member(Evidence.NONE, HTTPS).setting("peer-auto-tls", "true").start().close();
 
         assertThat(warnings()).singleElement().asString().contains("\"test\"", "not verified");
+    }
+
+    /** A listener without TLS could take the first bytes of a ClientHello for the length of a message, and allocate 350 MiB. */
+    @Test
+    void aTransportThatNeedNotVerifyPeersIsSentNoBytes() throws Exception {
+        try (ServerSocket listener = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+            listener.setSoTimeout(30_000);
+            ServerUrl url = ServerUrl.parse("https://127.0.0.1:" + listener.getLocalPort());
+            PeerTransport transport = new TlsCheckedTransport(new NoPeers(), "test", url, () -> false, false);
+            CompletableFuture<Void> start = CompletableFuture.runAsync(transport::start);
+            try (Socket probe = listener.accept()) {
+                assertThat(probe.getInputStream().readAllBytes()).isEmpty();
+            }
+            start.get();
+        }
+    }
+
+    @Test
+    void aLateIdentityCausesNoWarningWithoutVerification() {
+        member(Evidence.IDENTITY_TAKEN_FOR_EACH_CONNECTION, "https://127.0.0.1:" + FreePorts.next())
+                .setting("peer-auto-tls", "true")
+                .start()
+                .close();
+
+        assertThat(warnings()).isEmpty();
     }
 
     private List<String> warnings() {

@@ -41,7 +41,8 @@ record TlsCheckedTransport(
     @Override
     public void start() {
         // Prepared first, because a transport without TLS accepts any peer until it is closed.
-        byte[] hello = tookIdentity.getAsBoolean() ? new byte[0] : clientHello();
+        // If such a transport may keep running, it gets only a connection: it could misread a ClientHello and crash.
+        byte[] hello = verificationRequired && !tookIdentity.getAsBoolean() ? clientHello() : new byte[0];
         transport.start();
         if (!tookIdentity.getAsBoolean() && !url.isUnix()) {
             sendToOwnListener(hello);

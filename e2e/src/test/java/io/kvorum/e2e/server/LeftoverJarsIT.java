@@ -105,10 +105,13 @@ final class LeftoverJarsIT {
         PluginJar.write(subfolder.resolve("freeze.jar"), FreezePlugin.class);
         writeJar("plugins/freeze/gson-2.8.jar", "Gson.class");
         writeJar("plugins/freeze/gson.jar", "Gson.class");
+        writeJar("plugins/freeze/bcprov.jar", "Provider.class");
+        writeJar("plugins/freeze/org.bouncycastle.bcprov.jar", "Provider.class");
         Files.createSymbolicLink(subfolder.resolve("dangling.jar"), Path.of("missing"));
 
         assertThat(run("kvorum", "--interceptors=freeze", "--print-config"))
                 .containsPattern("ignoring \\S*gson.jar.*gson-2.8.jar")
+                .containsPattern("ignoring \\S*org.bouncycastle.bcprov.jar.* bcprov.jar")
                 .containsPattern("ignoring \\S*dangling.jar");
     }
 

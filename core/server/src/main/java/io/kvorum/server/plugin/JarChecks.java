@@ -63,11 +63,13 @@ final class JarChecks {
         }
     }
 
-    /** Warns of jars that share a class and differ only in the version of their names. Other overlaps are common, and harmless. */
+    /** Warns of jars that share a class and whose names differ only in a version or a group ID. Other overlaps are common, and harmless. */
     static void warnOfOtherVersions(List<Path> jars, ClassLoader loader) {
         for (List<Path> versions : jars.stream()
-                .collect(Collectors.groupingBy(
-                        jar -> jar.getFileName().toString().replaceFirst("(-\\d.*)?\\.jar$", "")))
+                .collect(Collectors.groupingBy(jar -> jar.getFileName()
+                        .toString()
+                        .replaceFirst("(-\\d.*)?\\.jar$", "")
+                        .replaceFirst(".*\\.", "")))
                 .values()) {
             for (Path jar : versions) {
                 versions.stream()

@@ -119,7 +119,9 @@ final class ReclaimRule {
         }
         // The estimate of the history can be low, so it must be far from covering the shortage.
         boolean liveData = 4 * all < usage.limit() / 4.0 - usage.free();
-        return usage.settled() && (liveData || blocking) ? Optional.of(new Stuck(usage, liveData)) : Optional.empty();
+        // An idle member that still has room would otherwise warn forever.
+        boolean matters = blocking || (liveData && written >= 1);
+        return usage.settled() && matters ? Optional.of(new Stuck(usage, liveData)) : Optional.empty();
     }
 
     private double shortfall(Usage usage) {

@@ -86,6 +86,22 @@ final class ReclaimRuleTest {
         assertThat(others).isNotEmpty().allMatch(decision -> decision instanceof Stuck stuck && stuck.liveData());
     }
 
+    @Test
+    void liveDataIsReportedOnlyWhileClientsWriteOrWouldBeRejected() {
+        start(800_000, 1);
+        write(200, 10);
+        write(0, 120);
+        assertThat(others).isNotEmpty();
+
+        others.clear();
+        write(0, 120);
+        assertThat(others).as("an idle member with room").isEmpty();
+
+        foreign = LIMIT;
+        write(0, 20);
+        assertThat(others).isNotEmpty().allMatch(decision -> decision instanceof Stuck stuck && stuck.liveData());
+    }
+
     /** The other members accept writes, so there is always some history to remove. */
     @Test
     void aMemberThatStaysFullCompactsForLittleGainOnlyEveryTenSeconds() {

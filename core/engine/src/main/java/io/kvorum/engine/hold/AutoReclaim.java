@@ -126,7 +126,11 @@ public final class AutoReclaim implements Component {
                 warn("has compacted the history", compact.cause(), age + "; make more room to keep more");
             });
         } else if (decision instanceof ReclaimRule.Stuck stuck && stuck.liveData()) {
-            warn("cannot remove live data", stuck.cause(), "History is not the cause; delete keys or make more room");
+            // A storage may keep the space of deleted rows in its files.
+            String remedy = stuck.cause().resource() == Resource.DISK
+                    ? "free space on that disk, or delete keys and then run \"kvorumctl defrag\""
+                    : "delete keys or raise that limit";
+            warn("cannot remove live data", stuck.cause(), "History is not the cause; " + remedy);
         } else if (decision instanceof ReclaimRule.Stuck stuck) {
             String advice = "If this recurs, shorten --auto-reclaim-retention or make more room";
             warn("cannot compact the recent writes yet", stuck.cause(), advice);

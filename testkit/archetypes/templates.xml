@@ -38,6 +38,11 @@
           <linecontainsregexp negate="true">
             <regexp pattern='^( *// (end)?region|@Tag\("slow"\)|import org\.junit\.jupiter\.api\.Tag;)'/>
           </linecontainsregexp>
+          <!-- A generated project has neither JSpecify nor NullAway -->
+          <linecontainsregexp negate="true">
+            <regexp pattern='^(import org\.jspecify\.| *@SuppressWarnings\("NullAway)'/>
+          </linecontainsregexp>
+          <replacestring from="@Nullable " to=""/>
           <replacestring from="io.kvorum.examples.${example.package}" to="$${package}"/>
           <replacestring from=" of the page" to=""/>
           <replaceregex pattern="\b${example.prefix}(?=\w*Test\b)" replace="My" flags="g"/>

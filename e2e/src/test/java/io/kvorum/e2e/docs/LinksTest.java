@@ -88,7 +88,7 @@ final class LinksTest {
                     .toList()) {
                 try (Stream<Path> found = Files.walk(main)) {
                     found.filter(file -> file.toString().endsWith(".java")
-                                    || file.getParent().endsWith("launcher"))
+                                    || file.endsWith("launcher/" + file.getFileName()))
                             .filter(Files::isRegularFile)
                             .forEach(files::add);
                 }

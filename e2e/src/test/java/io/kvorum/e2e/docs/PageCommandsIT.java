@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DynamicNode;
@@ -37,7 +38,7 @@ final class PageCommandsIT {
     Path directory;
 
     private ServerProcess shared;
-    private PageReader reader;
+    private @Nullable PageReader reader;
 
     @BeforeEach
     void start() {

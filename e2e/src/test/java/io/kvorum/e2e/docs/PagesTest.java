@@ -63,17 +63,18 @@ final class PagesTest {
     @Test
     void theIndexListsEveryExample() {
         assertThat(Page.of("examples/README.md").text())
-                .contains(sources()
-                        .map(file -> "/" + file.getParent().getFileName() + ")")
-                        .toList());
+                .contains(sources().map(file -> "/" + example(file) + ")").toList());
     }
 
     private static List<String> names() {
         return sources()
-                .filter(file ->
-                        !LARGE_EXAMPLES.contains(file.getParent().getFileName().toString()))
+                .filter(file -> !LARGE_EXAMPLES.contains(example(file)))
                 .map(file -> file.getFileName().toString().replace(".java", ""))
                 .toList();
+    }
+
+    private static String example(Path file) {
+        return file.getName(file.getNameCount() - 2).toString();
     }
 
     private static Path source(String name) {

@@ -28,6 +28,7 @@ final class TourIT {
     @TempDir
     Path directory;
 
+    @SuppressWarnings("NullAway.Init") // the test starts it
     private ServerProcess server;
 
     /** One member for all blocks, in the order of the page: what a block shows follows from those before it. */

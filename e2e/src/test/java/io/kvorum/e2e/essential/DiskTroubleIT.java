@@ -26,6 +26,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -51,7 +52,10 @@ public class DiskTroubleIT {
     private SmallDisk fileLogDisk;
     private SmallDisk storageDisk;
     private TestCluster cluster;
+
+    @SuppressWarnings("NullAway.Init") // each test chooses it
     private TestMember victim;
+
     private TestMember healthy;
 
     @BeforeAll
@@ -176,8 +180,8 @@ public class DiskTroubleIT {
         boolean first = !which.equals("file log");
         victim = cluster.member(first ? 1 : 2);
         cluster.transferLeadership(leads ? victim : cluster.member(first ? 2 : 1));
-        return Map.of("log", logDisk, "file log", fileLogDisk, "storage", storageDisk)
-                .get(which);
+        return Objects.requireNonNull(Map.of("log", logDisk, "file log", fileLogDisk, "storage", storageDisk)
+                .get(which));
     }
 
     private void requireStallToBeReported(String... reason) {

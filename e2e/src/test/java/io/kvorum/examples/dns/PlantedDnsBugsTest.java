@@ -80,6 +80,8 @@ final class PlantedDnsBugsTest {
     /** The example, with a bug in the way it reads keys. */
     abstract static class Planted extends DnsUdpContractTest {
         final CompletableFuture<Void> closed = new CompletableFuture<>();
+
+        @SuppressWarnings("NullAway.Init") // set when the transport is created
         MemoryBudget memory;
 
         abstract void range(Kv kv, RequestContext call, RangeRequest request, Reply<RangeAnswer> reply);

@@ -11,6 +11,8 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import org.xbill.DNS.DClass;
 import org.xbill.DNS.Flags;
 import org.xbill.DNS.Header;
@@ -28,7 +30,9 @@ final class DnsHandler implements ConnectionHandler {
     private static final int UDP_BYTES_MAX = 512;
     private final Connection connection;
     private final boolean tcp;
-    private Message response;
+
+    /** Null between queries. */
+    private @Nullable Message response;
 
     DnsHandler(Connection connection, boolean tcp) {
         this.connection = connection;
@@ -99,7 +103,7 @@ final class DnsHandler implements ConnectionHandler {
         } catch (IOException | IllegalArgumentException malformed) {
             code = Rcode.FORMERR;
         }
-        response.addRecord(new OPTRecord(UDP_BYTES_MAX, code >> 4, 0), Section.ADDITIONAL);
+        response().addRecord(new OPTRecord(UDP_BYTES_MAX, code >> 4, 0), Section.ADDITIONAL);
         return code;
     }
 
@@ -112,8 +116,8 @@ final class DnsHandler implements ConnectionHandler {
                 .flatMap(row -> DnsRecords.parse(question.getName(), Rows.value(row)).stream())
                 .filter(record -> record.getType() == question.getType())
                 .distinct() // RFC 2181, section 5
-                .forEach(record -> response.addRecord(record, Section.ANSWER));
-        response.getHeader().setFlag(Flags.AA);
+                .forEach(record -> response().addRecord(record, Section.ANSWER));
+        response().getHeader().setFlag(Flags.AA);
         send(found.count() == 0 ? Rcode.NXDOMAIN : Rcode.NOERROR);
     }
 
@@ -124,9 +128,13 @@ final class DnsHandler implements ConnectionHandler {
         }
     }
 
+    private Message response() {
+        return Objects.requireNonNull(response);
+    }
+
     private void send(int code) {
-        response.getHeader().setRcode(code & 0xf); // The OPT record has the higher bits.
-        byte[] bytes = response.toWire(tcp ? Message.MAXLENGTH : UDP_BYTES_MAX); // Sets the TC flag if it truncates.
+        response().getHeader().setRcode(code & 0xf); // The OPT record has the higher bits.
+        byte[] bytes = response().toWire(tcp ? Message.MAXLENGTH : UDP_BYTES_MAX); // Sets the TC flag if it truncates.
         response = null;
         if (tcp) {
             connection.write(ByteBuffer.allocate(2).putChar((char) bytes.length).array());

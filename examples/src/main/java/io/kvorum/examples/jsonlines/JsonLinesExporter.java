@@ -27,6 +27,7 @@ final class JsonLinesExporter implements Exporter {
     private FileOutputStream file;
     private Writer out;
 
+    @SuppressWarnings("NullAway.Init") // start() sets the other fields
     JsonLinesExporter(Path directory) {
         this.directory = directory;
     }

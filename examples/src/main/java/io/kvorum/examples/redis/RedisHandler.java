@@ -25,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Queue;
+import org.jspecify.annotations.Nullable;
 
 // region page
 /** Translates the commands of one connection into service calls. */
@@ -32,7 +33,7 @@ final class RedisHandler implements ConnectionHandler {
     private static final String NIL = "$-1";
     private final Connection connection;
     private final Queue<ByteString> unconfirmed = new ArrayDeque<>();
-    private Connection.Requests<WatchRequest> watches;
+    private Connection.@Nullable Requests<WatchRequest> watches;
     private int subscriptions;
 
     RedisHandler(Connection connection) {

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntPredicate;
 import org.junit.jupiter.api.AfterEach;
@@ -72,7 +73,7 @@ final class CtlClusterIT {
     }
 
     private String client(int member) {
-        return here.get(HOST + (12 + member) + "379");
+        return Objects.requireNonNull(here.get(HOST + (12 + member) + "379"));
     }
 
     private String peer(int member) {
@@ -118,7 +119,7 @@ final class CtlClusterIT {
         leadByThird();
         differences.putAll(replay("09-endpoint", line -> line >= 9 && line < NO_QUORUM));
         for (String lost : List.of("n2", "n3")) {
-            members.remove(lost).close();
+            Objects.requireNonNull(members.remove(lost)).close();
         }
         differences.putAll(replay("09-endpoint", line -> line >= NO_QUORUM));
         KnownDifferences.of("09-endpoint").compare(differences);

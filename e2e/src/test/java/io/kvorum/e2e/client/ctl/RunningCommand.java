@@ -17,6 +17,7 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
 
 /** One run of the program on a thread of its own; with passwords to type, it is on a terminal. */
 final class RunningCommand implements Surroundings {
@@ -28,7 +29,7 @@ final class RunningCommand implements Surroundings {
     private final Output error;
     private final Queue<String> passwords;
     private final Thread thread;
-    private volatile Interruption interruption;
+    private volatile @Nullable Interruption interruption;
 
     RunningCommand(
             List<String> arguments,
@@ -108,7 +109,7 @@ final class RunningCommand implements Surroundings {
     }
 
     @Override
-    public String askPassword(String prompt) {
+    public @Nullable String askPassword(String prompt) {
         if (passwords.isEmpty()) {
             return null;
         }

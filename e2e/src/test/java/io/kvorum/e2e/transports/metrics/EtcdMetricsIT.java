@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.assertj.core.api.SoftAssertions;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -40,7 +41,7 @@ public class EtcdMetricsIT {
         all.assertAll();
     }
 
-    private static void compare(SoftAssertions all, String name, Family expected, Family actual) {
+    private static void compare(SoftAssertions all, String name, Family expected, @Nullable Family actual) {
         if (Relations.isAbsent(name)) {
             all.assertThat(actual).as(name).isNull();
             return;

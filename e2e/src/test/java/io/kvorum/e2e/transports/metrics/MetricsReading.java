@@ -3,6 +3,7 @@ package io.kvorum.e2e.transports.metrics;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -70,7 +71,7 @@ record MetricsReading(Map<String, Family> families) {
 
     /** All series of one name together. */
     double sum(String name) {
-        return families.get(name).values.values().stream()
+        return Objects.requireNonNull(families.get(name)).values.values().stream()
                 .mapToDouble(Double::doubleValue)
                 .sum();
     }
@@ -112,7 +113,7 @@ record MetricsReading(Map<String, Family> families) {
         for (String line : text.split("\n")) {
             if (line.startsWith("\t")) {
                 String[] parts = line.split("\t");
-                present.values.put(parts[1], Double.parseDouble(parts[2]));
+                Objects.requireNonNull(present).values.put(parts[1], Double.parseDouble(parts[2]));
             } else {
                 List<String> words = List.of(line.split(" "));
                 present = new Family(words.get(1), words.subList(2, words.size()), new TreeMap<>());

@@ -17,6 +17,8 @@ import io.kvorum.simulation.ReclaimScenario.Limit;
 import io.kvorum.simulation.ReclaimScenario.Watcher;
 import io.kvorum.simulation.node.SimulatedNode;
 import io.kvorum.spi.config.Config;
+import io.kvorum.spi.config.ConfigKey;
+import io.kvorum.spi.storage.RescuedStorage;
 import io.kvorum.spi.storage.StorageBackend;
 import io.kvorum.spi.storage.StorageContext;
 import io.kvorum.spi.storage.StorageDecorator;
@@ -284,6 +286,22 @@ final class ReclaimRun {
 
     /** Counts the rows against the memory limit, as the in-memory storage does. */
     private record RowsOnHeap(StorageFactory rows) implements StorageFactory {
+        @Override
+        public List<ConfigKey<?>> configKeys() {
+            return rows.configKeys();
+        }
+
+        @Override
+        public Optional<StorageBackend> view(Config config, StorageContext context) {
+            return rows.view(config, context);
+        }
+
+        @Override
+        public Optional<RescuedStorage> rescue(
+                Config config, StorageContext context, RescuedStorage.RowFormats formats) {
+            return rows.rescue(config, context, formats);
+        }
+
         @Override
         public String name() {
             return rows.name();

@@ -1,5 +1,6 @@
 package io.kvorum.isolated;
 
+import io.kvorum.isolation.ContextLoader;
 import io.kvorum.isolation.NestedLoader;
 import io.kvorum.spi.ComponentException;
 import java.lang.reflect.InvocationTargetException;
@@ -74,13 +75,11 @@ record HiddenObject(Object target) {
     }
 
     static @Nullable Object withContext(@Nullable ClassLoader context, Supplier<@Nullable Object> action) {
-        Thread thread = Thread.currentThread();
-        ClassLoader before = thread.getContextClassLoader();
-        thread.setContextClassLoader(context);
+        ClassLoader before = ContextLoader.swap(context);
         try {
             return action.get();
         } finally {
-            thread.setContextClassLoader(before);
+            ContextLoader.swap(before);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.kvorum.junit;
 
+import io.kvorum.isolation.ContextLoader;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -72,15 +73,13 @@ final class Mirror implements InvocationHandler {
     /** Sets the context class loader, so that threads started by the call find the target's services. */
     private static @Nullable Object invokeTarget(@Nullable Object target, Method method, Object... arguments)
             throws Throwable {
-        Thread thread = Thread.currentThread();
-        ClassLoader before = thread.getContextClassLoader();
-        thread.setContextClassLoader(method.getDeclaringClass().getClassLoader());
+        ClassLoader before = ContextLoader.swap(method.getDeclaringClass().getClassLoader());
         try {
             return mirrored(method.invoke(target, arguments));
         } catch (InvocationTargetException thrown) {
             throw HiddenPlugins.explain(thrown.getTargetException());
         } finally {
-            thread.setContextClassLoader(before);
+            ContextLoader.swap(before);
         }
     }
 

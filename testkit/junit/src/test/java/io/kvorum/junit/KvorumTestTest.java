@@ -9,12 +9,15 @@ import io.kvorum.client.EtcdClient;
 import io.kvorum.testing.TestCluster;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
+import java.lang.ref.Cleaner;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
@@ -45,6 +48,18 @@ final class KvorumTestTest {
     void eachTestHasItsOwnWithAllParameters() {
         run(Fresh.class, 4);
         assertThat(SEEN).hasSize(4);
+    }
+
+    /** A cleaner's thread refuses a context class loader, as Java 25's threads for asynchronous I/O do. */
+    @Test
+    void aClusterMayBeCalledOnAThreadThatRefusesAContextClassLoader() throws Exception {
+        try (KvorumCluster cluster = KvorumCluster.of(1).start()) {
+            var endpoints = CompletableFuture.supplyAsync(
+                    cluster::endpoints, task -> Cleaner.create().register(new Object(), task));
+            System.gc();
+
+            assertThat(endpoints.get(1, TimeUnit.MINUTES)).isEqualTo(cluster.endpoints());
+        }
     }
 
     @Test

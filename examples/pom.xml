@@ -14,6 +14,7 @@
 
   <properties>
     <kvorum.module.name>io.kvorum.examples</kvorum.module.name>
+    <kvorum.test.forks>2</kvorum.test.forks>
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
 

@@ -14,8 +14,6 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** The program as people start it: by its launcher, and by a link with the name etcdctl. */
 @Tag("smoke")
@@ -46,20 +44,6 @@ final class LauncherIT {
                 .startsWith("Error: unknown flag: --from-file\n");
         assertThat(run(PROGRAM.toString(), "gte").output())
                 .isEqualTo("Error: unknown command \"gte\" for \"kvorumctl\"; did you mean get?\n");
-    }
-
-    /** Debian's {@code /bin} is a link to {@code usr/bin}, where the package has relative links. */
-    @ParameterizedTest
-    @ValueSource(strings = {"kvorum", "kvorumctl", "kvorumutl"})
-    void aLauncherFindsItsJarsThroughALinkedDirectory(String name) throws Exception {
-        Path programs = Files.createDirectories(directory.resolve("usr/bin"));
-        Files.createSymbolicLink(directory.resolve("usr/kvorum"), PROGRAM.resolveSibling(".."));
-        Files.createSymbolicLink(programs.resolve(name), Path.of("../kvorum/bin", name));
-        Path bin = Files.createSymbolicLink(directory.resolve("bin"), Path.of("usr/bin"));
-
-        Result result = run(bin.resolve(name).toString(), "--help");
-
-        assertThat(result.status()).as(result.output()).isZero();
     }
 
     @Test

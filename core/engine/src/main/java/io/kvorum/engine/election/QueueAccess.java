@@ -9,7 +9,7 @@ import io.kvorum.state.access.Caller;
 import io.kvorum.state.command.Operations;
 import java.util.function.Consumer;
 
-/** What the calls that wait in a queue need beyond a client's means, because they can outlast their caller's token or permissions. */
+/** Authentication and cleanup for the calls that wait in a queue, which can outlast their caller's token or permissions. */
 public record QueueAccess(Identification identification, Proposals proposals) {
     /** Authenticates a call once, and passes on the context for all its steps. An invalid credential fails the first step (R368). */
     void authenticate(RequestContext call, Reply<?> reply, Consumer<RequestContext> steps) {

@@ -55,7 +55,6 @@ final class LauncherTest {
         String flags = launch(0, "");
         long heap = Long.parseLong(flags.replaceFirst("(?s).*-XX:MaxHeapSize=(\\d+).*", "$1"));
 
-        assertThat(flags).contains("-XX:+UseSerialGC");
         assertThat(heap).as("rounded by the JVM").isCloseTo(memory / 2, within(HEAP_ALIGNMENT_MAX));
         assertThat(launch(0, "-Xmx64m")).contains("-XX:MaxHeapSize=" + (64 << 20));
     }

@@ -205,7 +205,10 @@ public final class Main {
         ProcessEnd end = new ProcessEnd(systemd);
         CountDownLatch started = new CountDownLatch(1);
         OldGeneration.lookAfter(
-                started, () -> supervisor.member().map(Node::load).orElse(MemberLoad.NONE), MemoryFloor::warnIfBelow);
+                started, () -> supervisor.member().map(Node::load).orElse(MemberLoad.NONE), () -> {
+                    OldGeneration.logCollector();
+                    MemoryFloor.warnIfBelow();
+                });
         start(supervisor, configuration, systemd, () -> end.closeOnSignal(supervisor::member));
         started.countDown();
         try {

@@ -9,7 +9,10 @@ import java.lang.management.ManagementFactory;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -25,6 +28,9 @@ final class LauncherTest {
     private static final Path LAUNCHER = Path.of("src/main/launcher/kvorum");
     private static final Path OPTIONS = Path.of("src/main/conf/jvm.options");
     private static final long HEAP_ALIGNMENT_MAX = 32 << 20;
+    private static final String TWO_CORES = "-XX:ActiveProcessorCount=2 ";
+
+    private final Map<String, String> variables = new HashMap<>();
 
     @TempDir
     Path directory;
@@ -70,6 +76,90 @@ final class LauncherTest {
     @Test
     void theVariableCanChooseAnotherCollector() throws Exception {
         assertThat(launch(0, "-XX:-UseSerialGC -XX:+UseG1GC")).contains("-XX:+UseG1GC", "-XX:-UseSerialGC");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "-Xmx1g, G1",
+        "-Xmx256m -XX:MaxHeapSize=1073741824, G1",
+        "-XX:MaxRAM=2g, G1",
+        "-Xmx1g -XX:+HeapDumpOnOutOfMemoryError -XX:+PrintGC -XX:ErrorFile=NewGC.log -Dname=-Xms1g, G1",
+        "-Xmx1000m, Serial",
+        "-XX:MaxRAM=1g, Serial",
+        "-XX:MaxRAMPercentage=99.9, Serial",
+        "-Xmx1g -XX:ActiveProcessorCount=1, Serial",
+        "-Xmx1g -XX:+UseSerialGC, Serial",
+        "-Xmx1g -Xms64m, Serial",
+        "-Xmx1g -XX:MaxNewSize=256m, Serial",
+        "-Xmx1g -XX:+DisableExplicitGC, Serial",
+        "-Xmx1g -XX:MinHeapFreeRatio=10, Serial",
+        "-Xmx1g -XX:+UseParallelGC, Parallel"
+    })
+    void g1NeedsTwoCoresAndRoomAndNoTuning(String javaOptions, String collector) throws Exception {
+        String flags = launch(0, TWO_CORES + javaOptions);
+
+        assertThat(flags).contains("-XX:+Use" + collector + "GC");
+        assertThat(flags.contains("kvorum.marking = true")).isEqualTo(collector.equals("G1"));
+    }
+
+    @Test
+    void theOperatorsOwnG1GetsNoFurtherOptions() throws Exception {
+        assertThat(launch(0, TWO_CORES + "-Xmx1g -XX:+UseG1GC"))
+                .contains("-XX:+UseG1GC")
+                .doesNotContain("kvorum.marking", "ExplicitGC");
+    }
+
+    @Test
+    void aFurtherFileOfOptionsMayChooseACollector() throws Exception {
+        Path more = Files.writeString(directory.resolve("more"), "-XX:-UseSerialGC -XX:+UseParallelGC");
+
+        assertThat(launch(0, TWO_CORES + "-Xmx1g @" + more)).contains("-XX:+UseParallelGC");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS"})
+    void theJvmsOwnVariablesCountToo(String variable) throws Exception {
+        variables.put(variable, "-Xmx1g");
+        assertThat(launch(0, TWO_CORES)).contains("-XX:+UseG1GC");
+        variables.put(variable, "-Xmx512m");
+        assertThat(launch(0, TWO_CORES)).contains("-XX:+UseSerialGC");
+        variables.put(variable, "-Xmx1g \"-XX:SurvivorRatio=6\"");
+        assertThat(launch(0, TWO_CORES)).contains("-XX:+UseSerialGC");
+    }
+
+    /** The first edit leaves the options of 287c41d5. The last poses as a Java that has removed an option. */
+    @ParameterizedTest
+    @CsvSource({
+        "(?m)^#G1:.*, '', -XX:+UseSerialGC",
+        "UseSerialGC, UseParallelGC, -XX:+UseParallelGC",
+        "MaxNewSize=48m, MaxNewSize=64m, -XX:+UseSerialGC",
+        "-XX:MaxRAMPercentage=50, -Xmx512m, -XX:+UseSerialGC",
+        "G1HeapRegionSize=4m, MaxNewSize=256m, -XX:MaxNewSize=268435456",
+        "G1UseAdaptiveIHOP, G1Removed, -XX:+UseSerialGC"
+    })
+    void editsOfTheFileHaveTheirEffect(String pattern, String replacement, String expected) throws Exception {
+        Files.writeString(
+                options,
+                Files.readString(OPTIONS).replaceAll(pattern, replacement).replace("\n", "\r\n"));
+
+        assertThat(launch(0, TWO_CORES + "-XX:MaxRAM=2g")).contains(expected);
+    }
+
+    /** Some JVMs miss the limit, as this one does. */
+    @ParameterizedTest
+    @CsvSource({"1024, -Xmx1g, Serial", "1536, -Xmx1g, G1", "2048, -Xmx1800m, Serial"})
+    void theMemoryLimitMustLeaveRoomBesideTheHeap(long mebibytes, String heap, String collector) throws Exception {
+        Files.writeString(
+                home.resolve("bin/shared.sh"),
+                "memory_limits() { echo 99999999999 /a; echo " + (mebibytes << 20) + " /a/b; }",
+                StandardOpenOption.APPEND);
+
+        assertThat(launch(0, TWO_CORES + heap)).contains("-XX:+Use" + collector + "GC");
+    }
+
+    @Test
+    void otherCommandsKeepTheSerialCollector() throws Exception {
+        assertThat(launch(0, TWO_CORES + "-Xmx1g", "restore")).contains("-XX:+UseSerialGC");
     }
 
     /** By default, the JVM would try a peer's new address only after 30 seconds. */
@@ -158,6 +248,7 @@ final class LauncherTest {
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile());
         builder.command().addAll(List.of(arguments));
+        builder.environment().putAll(variables);
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
         builder.environment()
                 .put(

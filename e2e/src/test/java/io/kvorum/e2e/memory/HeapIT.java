@@ -35,24 +35,49 @@ final class HeapIT {
     private static final Pattern COLLECTION =
             Pattern.compile("Pause Full \\((System\\.gc\\(\\)|Allocation Failure)\\)");
 
+    private static final String MARKING = "(Concurrent Start) (System.gc())";
+
     @TempDir
     Path directory;
 
     @Test
     void whatWritesLeaveInTheOldGenerationIsCollectedLongBeforeTheHeapIsFull() throws Exception {
-        PackagedServer.require();
         Path collections = directory.resolve("collections.log");
-        try (ServerProcess server = ServerProcess.asShippedIn(PACKAGED, directory)
-                        .variable("JAVA_HOME", System.getProperty("java.home"))
-                        .variable("KVORUM_JAVA_OPTS", "-Xmx2g -XX:TieredStopAtLevel=1 -Xlog:gc:file=" + collections)
-                        .variable("KVORUM_WARM_UP", "0s")
-                        .start();
+        try (ServerProcess server = start(1, collections);
                 GrpcClient client = new GrpcClient(server.endpoint())) {
             write(client);
             Await.until(
                     () -> "a full collection\n" + text(collections),
                     () -> COLLECTION.matcher(text(collections)).find());
+            Await.until(server::log, () -> server.log().contains("collector=serial"));
         }
+    }
+
+    @Test
+    void onTwoCoresG1CollectsItWithoutAFullCollection() throws Exception {
+        Path collections = directory.resolve("collections.log");
+        try (ServerProcess server = start(2, collections);
+                GrpcClient client = new GrpcClient(server.endpoint())) {
+            write(client);
+            Await.until(
+                    () -> "a marking\n" + text(collections),
+                    () -> text(collections).contains(MARKING));
+
+            assertThat(text(collections)).doesNotContain("Pause Full");
+            assertThat(server.log()).contains("collector=G1").doesNotContain("starting slowly");
+        }
+    }
+
+    private ServerProcess start(int cores, Path collections) {
+        PackagedServer.require();
+        return ServerProcess.asShippedIn(PACKAGED, directory)
+                .variable("JAVA_HOME", System.getProperty("java.home"))
+                .variable(
+                        "KVORUM_JAVA_OPTS",
+                        "-Xmx2g -XX:TieredStopAtLevel=1 -XX:ActiveProcessorCount=" + cores + " -Xlog:gc:file="
+                                + collections)
+                .variable("KVORUM_WARM_UP", "0s")
+                .start();
     }
 
     /** The same holds while the member loads a snapshot, whose garbage would otherwise fill the heap. */

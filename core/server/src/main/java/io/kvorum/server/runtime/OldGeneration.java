@@ -1,24 +1,31 @@
 package io.kvorum.server.runtime;
 
+import io.kvorum.formats.log.LogFields;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryPoolMXBean;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
- * Requests full collections from the serial collector. Java 17 collects the old generation before it enlarges it, but Java 25 first
- * grows the heap to its maximum, however much of it is garbage. A full collection is also the only time that the heap shrinks.
+ * Requests collections of the old generation, which are also the only time that the heap shrinks. The serial collector of Java 25 would
+ * first grow the heap to its maximum, however much of it is garbage. So would G1 with the launcher's options, where a request starts a
+ * concurrent marking, and the following young collections free the garbage.
  *
- * <p>Does nothing with other collectors. Not for embedded members, because a collection pauses the whole process.
+ * <p>Does nothing with an operator's choice of another collector. Not for embedded members, because it affects the whole process.
  *
  * <p>A collection is due when the old generation has grown by half, or has doubled if it is large. It is postponed while the state shrinks, as in a mass
  * expiry of leases, because less live data means a shorter pause. {@link HeapShrinking} adds those of an idle member.
  */
 public final class OldGeneration {
-    /** Only the serial collector has a pool of this name. */
-    private static final String POOL = "Tenured Gen";
+    private static final boolean MARKING = Boolean.getBoolean("kvorum.marking");
+
+    /** Each collector has its own names for its pools. */
+    private static final String POOL = MARKING ? "G1 Old Gen" : "Tenured Gen";
 
     private static final long INTERVAL_MILLISECONDS = 1_000;
 
@@ -37,6 +44,9 @@ public final class OldGeneration {
     private final HeapShrinking shrinking = new HeapShrinking();
     private long previousStateBytes;
 
+    /** The smallest size since the last marking. G1's own figure is updated only if there was garbage to free. */
+    private long markedBytes;
+
     /** Like {@link #lookAfter}, for a command that works until it exits. */
     public static void lookAfterBusyProcess() {
         lookAfter(new CountDownLatch(0), () -> new MemberLoad(System.nanoTime(), 0), () -> {});
@@ -53,6 +63,19 @@ public final class OldGeneration {
         thread.start();
     }
 
+    /** Loads the management beans, which is slow. */
+    public static void logCollector() {
+        String name = ManagementFactory.getGarbageCollectorMXBeans().stream()
+                .map(collector -> collector.getName().split(" ")[0])
+                .findFirst()
+                .orElse("unknown");
+        LogFields.at(LoggerFactory.getLogger(OldGeneration.class), Level.INFO)
+                .addKeyValue(
+                        "collector", Map.of("Copy", "serial", "PS", "parallel").getOrDefault(name, name))
+                .addKeyValue("max-heap-bytes", Runtime.getRuntime().maxMemory())
+                .log("using garbage collector");
+    }
+
     private void run(CountDownLatch started, Supplier<MemberLoad> load, Runnable firstCheck) {
         try {
             started.await(SLOW_START_MILLISECONDS, TimeUnit.MILLISECONDS);
@@ -63,7 +86,11 @@ public final class OldGeneration {
                     .filter(candidate -> candidate.getName().equals(POOL))
                     .findFirst();
             while (pool.isPresent()) {
-                check(pool.get(), load.get());
+                if (MARKING) {
+                    checkG1(pool.get(), load.get());
+                } else {
+                    check(pool.get(), load.get());
+                }
                 TimeUnit.MILLISECONDS.sleep(INTERVAL_MILLISECONDS);
             }
         } catch (InterruptedException interrupted) {
@@ -79,6 +106,29 @@ public final class OldGeneration {
         } else if (isDue(kept, pool.getUsage().getUsed(), load.stateBytes())) {
             System.gc();
         }
+    }
+
+    private void checkG1(MemoryPoolMXBean pool, MemberLoad load) {
+        Runtime heap = Runtime.getRuntime();
+        // A marking does not pause the member, so neither the size of the state nor its shrinking is a reason to wait.
+        if (shrinking.isDue(load.requests(), 0, heap.totalMemory())) {
+            HeapShrinking.collect();
+            shrinking.onShrunk(heap.totalMemory());
+        } else if (isMarkingDue(pool.getUsage().getUsed(), heap.maxMemory())) {
+            System.gc();
+            onMarked(pool.getUsage().getUsed());
+        }
+    }
+
+    void onMarked(long used) {
+        markedBytes = used;
+    }
+
+    /** Whether the old generation has grown by half, or by a third of the free heap: G1 stops the member if the heap fills up meanwhile. */
+    boolean isMarkingDue(long used, long heapBytes) {
+        markedBytes = Math.min(markedBytes, used);
+        return used - markedBytes
+                > Math.max(GROWTH_BYTES_MIN, Math.min(markedBytes / 2, (heapBytes - markedBytes) / 3));
     }
 
     /**

@@ -26,6 +26,27 @@ final class OldGenerationTest {
     }
 
     @Test
+    void aMarkingIsDueAfterLittleGrowthAtFirst() {
+        assertThat(generation.isMarkingDue(15 * MEBIBYTE, 1_024 * MEBIBYTE)).isFalse();
+        assertThat(generation.isMarkingDue(17 * MEBIBYTE, 1_024 * MEBIBYTE)).isTrue();
+    }
+
+    @Test
+    void growthCountsFromTheSizeAfterTheGarbageOfTheLastMarkingWasFreed() {
+        generation.onMarked(300 * MEBIBYTE);
+        assertThat(generation.isMarkingDue(200 * MEBIBYTE, 8_192 * MEBIBYTE)).isFalse();
+        assertThat(generation.isMarkingDue(299 * MEBIBYTE, 8_192 * MEBIBYTE)).isFalse();
+        assertThat(generation.isMarkingDue(301 * MEBIBYTE, 8_192 * MEBIBYTE)).isTrue();
+    }
+
+    @Test
+    void aMarkingStartsWellBeforeTheHeapIsFull() {
+        generation.onMarked(700 * MEBIBYTE);
+        assertThat(generation.isMarkingDue(799 * MEBIBYTE, 1_000 * MEBIBYTE)).isFalse();
+        assertThat(generation.isMarkingDue(801 * MEBIBYTE, 1_000 * MEBIBYTE)).isTrue();
+    }
+
+    @Test
     void aCollectionWaitsUntilTheStateHasStoppedShrinking() {
         assertThat(generation.isDue(400 * MEBIBYTE, 790 * MEBIBYTE, 300 * MEBIBYTE))
                 .isFalse();

@@ -26,8 +26,11 @@ import io.kvorum.api.v3electionpb.LeaderResponse;
 import io.kvorum.api.v3lockpb.LockRequest;
 import io.kvorum.spi.MemberId;
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -79,18 +82,18 @@ class LongCallsTest {
 
     @ParameterizedTest
     @EnumSource
-    void r366_aWaiterThatLosesItsPermissionFailsAndLosesItsKey(Wait wait) {
+    void r366_aWaiterThatLosesItsPermissionFailsAndLeavesItsKeyToTheLease(Wait wait) {
         enter(wait, 1, users.as("root"));
         EngineWorld.Answer<?> waiting = enter(wait, 2, users.as("local"));
 
         revokeRole();
 
         assertThatThrownBy(waiting::get).hasMessageContaining("permission denied");
-        assertThat(queue()).containsExactly("a/1");
+        assertThat(queue()).containsExactly("a/1", "a/2");
     }
 
     @Test
-    void r366_aWaiterWhoseUserIsDeletedLosesItsKey() {
+    void r366_aWaiterWhoseUserIsDeletedLeavesItsKeyToTheLease() {
         enter(Wait.LOCK, 1, users.as("root"));
         EngineWorld.Answer<?> waiting = enter(Wait.LOCK, 2, users.as("local"));
 
@@ -100,11 +103,11 @@ class LongCallsTest {
         engines.run(SECOND);
 
         assertThatThrownBy(waiting::get).hasMessageContaining("permission denied");
-        assertThat(queue()).containsExactly("a/1");
+        assertThat(queue()).containsExactly("a/1", "a/2");
     }
 
     @Test
-    void r215_aWaiterWhosePasswordHasChangedGivesWayToTheNext() {
+    void r215_aWaiterWhosePasswordHasChangedGivesWayWhenItsLeaseEnds() {
         enter(Wait.LOCK, 1, users.as("root"));
         EngineWorld.Answer<?> waiting = enter(Wait.LOCK, 2, users.as("local"));
         EngineWorld.Answer<?> next = enter(Wait.LOCK, 3, users.as("root"));
@@ -113,6 +116,8 @@ class LongCallsTest {
         revokeLease(1);
 
         assertThatThrownBy(waiting::get).hasMessage(ErrorCode.INVALID_AUTH_TOKEN.text());
+        assertThat(next.isOver()).isFalse();
+        revokeLease(2);
         next.get();
         assertThat(queue()).containsExactly("a/3");
     }
@@ -123,7 +128,7 @@ class LongCallsTest {
         enter(wait, 1, users.as("root"));
         EngineWorld.Answer<?> rejected = enter(wait, 2, users.as("local"));
         changePassword();
-        EngineWorld.Answer<?> sharing = enterAgain(wait, 2, users.as("root"));
+        EngineWorld.Answer<?> sharing = enterAt(2, wait, 2, users.as("root"));
         EngineWorld.Answer<?> next = enter(wait, 3, users.as("root"));
 
         revokeLease(1);
@@ -134,19 +139,69 @@ class LongCallsTest {
         assertThat(queue()).containsExactly("a/2", "a/3");
     }
 
-    @Test
-    void r366_aSharedKeyIsDeletedWhenAllItsCallsHaveFailed() {
-        enter(Wait.LOCK, 1, users.as("root"));
-        enter(Wait.LOCK, 2, users.as("local"));
-        enterAgain(Wait.LOCK, 2, users.as("local"));
+    @ParameterizedTest
+    @EnumSource
+    void r366_aWaiterCancelledAfterItsTokenHasExpiredLeavesTheKeyToItsRetry(Wait wait) {
+        enter(wait, 1, users.as("root"));
+        ImpatientCall abandoned = impatient();
+        enter(wait, 2, abandoned);
+        engines.run(PAST_EXPIRY);
+        EngineWorld.Answer<?> retry = enterAt(2, wait, 2, users.as("local"));
 
-        revokeRole();
+        abandoned.giveUp();
+        engines.run(SECOND);
+        revokeLease(1);
+
+        retry.get();
+        assertThat(queue()).containsExactly("a/2");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void r366_aWaiterCancelledWithAValidTokenLosesItsKey(Wait wait) {
+        enter(wait, 1, users.as("root"));
+        ImpatientCall call = impatient();
+        enter(wait, 2, call);
+
+        call.giveUp();
+        engines.run(SECOND);
 
         assertThat(queue()).containsExactly("a/1");
     }
 
     @Test
-    void r366_anOutsideUserWhoseIdentityExpiresLosesItsKey() {
+    void r362_aLockWhoseLastReadFailsLeavesTheKeyToTheCallThatHasWon() {
+        enter(Wait.LOCK, 1, users.as("root"));
+        Optional<String> token = users.as("local").token();
+        Deque<Runnable> steps = new ArrayDeque<>();
+        EngineWorld.Answer<?> rejected = enter(Wait.LOCK, 2, new PlainCall() {
+            @Override
+            public Optional<String> token() {
+                return token;
+            }
+
+            @Override
+            public Executor homeExecutor() {
+                return steps::add;
+            }
+        });
+        runSteps(steps);
+        EngineWorld.Answer<?> sharing = enterAt(2, Wait.LOCK, 2, users.as("root"));
+        revokeLease(1);
+        sharing.get();
+        // The waiter sees the deletion, and reads that no older key is left.
+        steps.remove().run();
+        engines.run(SECOND);
+
+        changePassword();
+        runSteps(steps);
+
+        assertThatThrownBy(rejected::get).hasMessage(ErrorCode.INVALID_AUTH_TOKEN.text());
+        assertThat(queue()).containsExactly("a/2");
+    }
+
+    @Test
+    void r366_anOutsideUserWhoseIdentityExpiresLeavesItsKeyToTheLease() {
         world.withAuthenticators();
         enter(Wait.LOCK, 1, users.as("root"));
         EngineWorld.Answer<?> waiting = enter(Wait.LOCK, 2, world.alice());
@@ -155,11 +210,11 @@ class LongCallsTest {
         engines.run(OutsideWorld.LIFETIME.plus(SECOND));
 
         assertThatThrownBy(waiting::get).hasMessageContaining("expired");
-        assertThat(queue()).containsExactly("a/1");
+        assertThat(queue()).containsExactly("a/1", "a/2");
     }
 
     @Test
-    void r366_aWaiterThatRequiresALeaderLosesItsKeyAfterTheElection() {
+    void r366_aWaiterThatRequiresALeaderLeavesItsKeyToARetryOnAnotherMember() {
         enter(Wait.LOCK, 1, users.as("root"));
         Optional<String> token = users.as("local").token();
         EngineWorld.Answer<?> waiting = enter(Wait.LOCK, 2, new PlainCall() {
@@ -180,7 +235,7 @@ class LongCallsTest {
         engines.log.lead(new MemberId(1));
         engines.run(SECOND);
 
-        assertThat(queue()).containsExactly("a/1");
+        assertThat(queue()).containsExactly("a/1", "a/2");
     }
 
     @Test
@@ -232,24 +287,35 @@ class LongCallsTest {
         assertThat(world.count(1, holder, "a/2")).isOne();
     }
 
+    private ImpatientCall impatient() {
+        return new ImpatientCall(users.as("local").token());
+    }
+
+    private void runSteps(Deque<Runnable> steps) {
+        while (!steps.isEmpty()) {
+            steps.remove().run();
+            engines.run(SECOND);
+        }
+    }
+
     private EngineWorld.Answer<?> enter(Wait wait, long lease, RequestContext caller) {
         LeaseGrantRequest grant =
                 LeaseGrantRequest.newBuilder().setID(lease).setTTL(3_600).build();
         engines.call(world.service(Lease.class)::grant, grant, users.as("root"));
-        return enterAgain(wait, lease, caller);
+        return enterAt(1, wait, lease, caller);
     }
 
-    private EngineWorld.Answer<?> enterAgain(Wait wait, long lease, RequestContext caller) {
+    private EngineWorld.Answer<?> enterAt(long member, Wait wait, long lease, RequestContext caller) {
         EngineWorld.Answer<?> answer = wait == Wait.LOCK
                 ? engines.begin(
-                        world.service(Lock.class)::lock,
+                        engines.node(member).service(Lock.class)::lock,
                         LockRequest.newBuilder()
                                 .setName(bytes("a"))
                                 .setLease(lease)
                                 .build(),
                         caller)
                 : engines.begin(
-                        world.service(Election.class)::campaign,
+                        engines.node(member).service(Election.class)::campaign,
                         CampaignRequest.newBuilder()
                                 .setName(bytes("a"))
                                 .setLease(lease)

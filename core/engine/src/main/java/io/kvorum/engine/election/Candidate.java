@@ -23,6 +23,7 @@ final class Candidate {
     private final QueueKeys keys;
     private final RequestContext call;
     private final RequestContext caller;
+    private final RequestContext cleanup;
     private final ByteString name;
     private final Optional<ByteString> proposal;
     private final Reply<Place> reply;
@@ -31,7 +32,6 @@ final class Candidate {
     private ByteString key;
     private Place place;
     private boolean over;
-    private boolean shared;
 
     /**
      * What was won.
@@ -45,13 +45,21 @@ final class Candidate {
     /**
      * One that has not entered yet.
      *
+     * @param known the context of the steps, which outlives the token of the call
      * @param proposal the value of the key, which an existing one gets as well (R371); without one the key is left as it is
      * @param reply gets the place when no older key is left; the key is deleted if the call fails before
      */
-    Candidate(QueueKeys keys, RequestContext call, ByteString name, Optional<ByteString> proposal, Reply<Place> reply) {
+    Candidate(
+            QueueKeys keys,
+            RequestContext call,
+            RequestContext known,
+            ByteString name,
+            Optional<ByteString> proposal,
+            Reply<Place> reply) {
         this.keys = keys;
         this.call = call;
-        this.caller = call.detached();
+        this.caller = known.detached();
+        this.cleanup = new CleanupContext(call);
         this.name = name;
         this.proposal = proposal;
         this.reply = reply;
@@ -72,7 +80,6 @@ final class Candidate {
 
     private void enterWith(long lease) {
         key = QueueKeys.key(name, lease);
-        keys.shared().add(key);
         // Also if the call ends meanwhile: the key is there then, and must go (R366).
         keys.enter(
                 caller,
@@ -120,17 +127,13 @@ final class Candidate {
     }
 
     private void win() {
-        end(/* won= */ true);
+        end();
         reply.complete(place);
     }
 
     private void leave() {
-        if (shared) {
-            // A caller that has been rejected must not delete the key of a call that is still valid.
-            keys.leave(new CleanupContext(caller), place, Reply.of(left -> {}, failure -> {}));
-        } else {
-            keys.access().evict(caller, place);
-        }
+        // Nobody would know that this key has come to its turn.
+        keys.leave(cleanup, place, Reply.of(left -> {}, unanswered -> {}));
     }
 
     private void awaitOlder() {
@@ -165,16 +168,15 @@ final class Candidate {
         if (over) {
             return;
         }
-        end(/* won= */ false);
+        end();
         if (place != null) {
             leave();
         }
         reply.fail(failure);
     }
 
-    private void end(boolean won) {
+    private void end() {
         over = true;
-        shared = key != null && keys.shared().remove(key, won);
         registration.remove();
         if (older != null) {
             older.close();

@@ -27,21 +27,25 @@ public final class ElectionService implements Election {
     private static final String LEADER_MISSING = "\"leader\" field must be provided";
 
     private final QueueKeys keys;
+    private final QueueAccess access;
 
     public ElectionService(Kv kv, Lease lease, Watch watch, QueueAccess access) {
-        this.keys = new QueueKeys(kv, lease, watch, access, new SharedKeys());
+        this.keys = new QueueKeys(kv, lease, watch);
+        this.access = access;
     }
 
     @Override
     public void campaign(RequestContext context, CampaignRequest request, Reply<CampaignResponse> reply) {
         Reply<CampaignResponse> answer = Errors.plain(reply);
-        keys.access().authenticate(context, answer, known -> enter(known, request, answer));
+        access.authenticate(context, answer, known -> enter(context, known, request, answer));
     }
 
-    private void enter(RequestContext context, CampaignRequest request, Reply<CampaignResponse> answer) {
+    private void enter(
+            RequestContext context, RequestContext known, CampaignRequest request, Reply<CampaignResponse> answer) {
         new Candidate(
                         keys,
                         context,
+                        known,
                         request.getName(),
                         Optional.of(request.getValue()),
                         answer.from(place -> CampaignResponse.newBuilder()
@@ -141,7 +145,6 @@ public final class ElectionService implements Election {
     @Override
     public void observe(RequestContext context, LeaderRequest request, Sink<LeaderResponse> sink) {
         Reply<?> refusal = Errors.plain(Refusals.of(sink));
-        keys.access()
-                .authenticate(context, refusal, known -> new Observer(keys, known, request.getName(), sink).start());
+        access.authenticate(context, refusal, known -> new Observer(keys, known, request.getName(), sink).start());
     }
 }

@@ -22,24 +22,27 @@ import java.util.Optional;
 /** Locks (R360-R368). */
 public final class LockService implements Lock {
     private final QueueKeys keys;
+    private final QueueAccess access;
 
     public LockService(Kv kv, Lease lease, Watch watch, QueueAccess access) {
-        this.keys = new QueueKeys(kv, lease, watch, access, new SharedKeys());
+        this.keys = new QueueKeys(kv, lease, watch);
+        this.access = access;
     }
 
     @Override
     public void lock(RequestContext context, LockRequest request, Reply<LockResponse> reply) {
         Reply<LockResponse> answer = Errors.plain(reply);
-        keys.access().authenticate(context, answer, known -> enter(known, request, answer));
+        access.authenticate(context, answer, known -> enter(context, known, request, answer));
     }
 
-    private void enter(RequestContext context, LockRequest request, Reply<LockResponse> answer) {
+    private void enter(RequestContext context, RequestContext known, LockRequest request, Reply<LockResponse> answer) {
         new Candidate(
                         keys,
                         context,
+                        known,
                         request.getName(),
                         Optional.empty(),
-                        Reply.of(place -> confirm(context, place, answer), answer::fail))
+                        Reply.of(place -> confirm(known, place, answer), answer::fail))
                 .enter(request.getLease());
     }
 
@@ -63,10 +66,7 @@ public final class LockService implements Lock {
                                         reply.complete(locked(found.getHeader(), place.key()));
                                     }
                                 },
-                                failure -> {
-                                    keys.access().evict(context, place);
-                                    reply.fail(failure);
-                                }));
+                                reply::fail));
     }
 
     private static LockResponse locked(ResponseHeader header, ByteString key) {

@@ -22,7 +22,7 @@ import io.kvorum.api.etcdserverpb.RequestOp;
 import io.kvorum.api.etcdserverpb.TxnRequest;
 
 /** The keys of those who want a lock or to lead: {@code <name>/<lease in hex>} (R361, R370), and what is done with them. */
-record QueueKeys(Kv kv, Lease lease, Watch watch, QueueAccess access, SharedKeys shared) {
+record QueueKeys(Kv kv, Lease lease, Watch watch) {
     private static final ByteString SLASH = ByteString.copyFromUtf8("/");
     private static final ByteString AFTER_SLASH = ByteString.copyFromUtf8("0");
     private static final long LEASE_SECONDS = 60;
@@ -79,16 +79,13 @@ record QueueKeys(Kv kv, Lease lease, Watch watch, QueueAccess access, SharedKeys
 
     /** Deletes the key if the place is still the caller's. */
     void leave(RequestContext caller, Candidate.Place place, Reply<TxnAnswer> reply) {
-        kv.txn(caller, deletion(place), reply);
-    }
-
-    static TxnRequest deletion(Candidate.Place place) {
         DeleteRangeRequest delete =
                 DeleteRangeRequest.newBuilder().setKey(place.key()).build();
-        return TxnRequest.newBuilder()
+        TxnRequest request = TxnRequest.newBuilder()
                 .addCompare(created(place.key(), place.revision()))
                 .addSuccess(RequestOp.newBuilder().setRequestDeleteRange(delete))
                 .build();
+        kv.txn(caller, request, reply);
     }
 
     /** Reads the newest key that is older than a place, without its value. */

@@ -158,10 +158,11 @@ public final class Callers {
         }
         KnownCaller known = KnownCaller.in(context);
         if (known != null) {
-            if (known.renewsToken) {
-                context.token().map(RememberedToken::parse).ifPresent(token -> tokens.userOf(token.digest()));
-            }
-            return known.at(view, clock.wallMilliseconds());
+            // The lookup renews a simple token (R215). A signed one stays valid after a password change (R216).
+            Caller byToken = known.keepsToken
+                    ? context.token().map(token -> ofToken(token, view)).orElse(null)
+                    : null;
+            return byToken != null && known.isRevoked(view) ? byToken : known.at(view, clock.wallMilliseconds());
         }
         Caller outsider = outside == null ? null : outsideCaller(context, view);
         if (outsider != null) {
@@ -193,7 +194,7 @@ public final class Callers {
         }
         try {
             KnownCaller known = KnownCaller.keep(this, context, identify(context));
-            return known == null ? null : known.renewingToken();
+            return known == null ? null : known.keepingToken();
         } catch (KvorumException invalidToken) {
             return null;
         }

@@ -31,8 +31,8 @@ public final class KnownCaller {
     /** Wall-clock time. */
     final long expiresMilliseconds;
 
-    /** Whether each step counts as a use of the call's simple token, which the client may still need for other calls (R215). */
-    final boolean renewsToken;
+    /** Whether the call's token is still presented at each step, so that this identity only adds to what the token permits. */
+    final boolean keepsToken;
 
     private final boolean transport;
 
@@ -47,10 +47,10 @@ public final class KnownCaller {
             Caller caller,
             ByteString passwordHash,
             long expiresMilliseconds,
-            boolean renewsToken,
+            boolean keepsToken,
             boolean transport,
             BiConsumer<String, KvorumException> onDenied) {
-        this.renewsToken = renewsToken;
+        this.keepsToken = keepsToken;
         this.transport = transport;
         this.onDenied = onDenied;
         this.caller = caller;
@@ -113,7 +113,7 @@ public final class KnownCaller {
                 : new KnownCaller(caller, user.getPassword(), Long.MAX_VALUE);
     }
 
-    KnownCaller renewingToken() {
+    KnownCaller keepingToken() {
         return new KnownCaller(caller, passwordHash, expiresMilliseconds, true, transport, onDenied);
     }
 
@@ -132,14 +132,17 @@ public final class KnownCaller {
 
     /** @throws KvorumException if the identity has expired, the user was deleted, or its password was changed */
     Caller at(AuthView view, long nowMilliseconds) {
-        User user = view.users().get(caller.user());
-        // As for a new call, an outside user is rejected if a local user has its full name.
-        boolean revoked = caller.isOutside()
-                ? user != null
-                : passwordHash != null && (user == null || !user.getPassword().equals(passwordHash));
-        if (revoked || expiresMilliseconds <= nowMilliseconds) {
+        if (isRevoked(view) || expiresMilliseconds <= nowMilliseconds) {
             throw ErrorCode.INVALID_AUTH_TOKEN.exception();
         }
         return new Caller(caller.user(), view.revision(), caller.outsideRoles());
+    }
+
+    boolean isRevoked(AuthView view) {
+        User user = view.users().get(caller.user());
+        // As for a new call, an outside user is rejected if a local user has its full name.
+        return caller.isOutside()
+                ? user != null
+                : passwordHash != null && (user == null || !user.getPassword().equals(passwordHash));
     }
 }

@@ -2,9 +2,12 @@ package io.kvorum.server.logging;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.LoggerContext;
-import ch.qos.logback.classic.jul.LevelChangePropagator;
+import ch.qos.logback.classic.jul.JULHelper;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 
 /** Sets the levels of a server's loggers. {@code --log-level} applies to all code except the JDK and the libraries that Kvorum ships. */
@@ -27,6 +30,9 @@ final class LogLevels {
             // A member's name does not resolve, which PeerLink reports once.
             "io.grpc.internal.ManagedChannelImpl");
 
+    /** The JDK forgets the level of a logger that is not referenced. */
+    private static final Set<java.util.logging.Logger> PLATFORM_LOGGERS = ConcurrentHashMap.newKeySet();
+
     private LogLevels() {}
 
     /** @param overrides the levels of single loggers, by name */
@@ -38,10 +44,29 @@ final class LogLevels {
                 name -> context.getLogger(name).setLevel(general.isGreaterOrEqual(Level.WARN) ? general : Level.WARN));
         ERRORS_ONLY.forEach(name -> context.getLogger(name).setLevel(Level.ERROR));
         overrides.forEach((name, own) -> context.getLogger(name).setLevel(Level.toLevel(own)));
-        // java.util.logging, which System.Logger uses too, checks its own levels before it passes a record on.
-        LevelChangePropagator platform = new LevelChangePropagator();
-        platform.setContext(context);
-        platform.start();
-        context.addListener(platform);
+        enablePlatformLoggers(context);
+    }
+
+    /**
+     * java.util.logging, which System.Logger uses too, checks its own levels before it passes a record on. They are never raised,
+     * because a logger may have handlers of its own.
+     */
+    private static void enablePlatformLoggers(LoggerContext context) {
+        Map<java.util.logging.Logger, java.util.logging.Level> levels = new HashMap<>();
+        context.getLoggerList().stream()
+                .filter(logger -> logger.getLevel() != null)
+                .forEach(logger -> {
+                    var platform = JULHelper.asJULLogger(logger);
+                    var wanted = JULHelper.asJULLevel(logger.getLevel());
+                    levels.put(platform, platform.isLoggable(wanted) ? effectiveLevel(platform) : wanted);
+                });
+        levels.forEach(java.util.logging.Logger::setLevel);
+        PLATFORM_LOGGERS.addAll(levels.keySet());
+    }
+
+    private static java.util.logging.Level effectiveLevel(java.util.logging.Logger logger) {
+        return logger.getLevel() == null && logger.getParent() != null
+                ? effectiveLevel(logger.getParent())
+                : logger.getLevel();
     }
 }

@@ -129,6 +129,19 @@ final class LogSetupTest {
         assertThat(Logger.getLogger("io.grpc.Example").isLoggable(Level.FINE)).isFalse();
     }
 
+    /** Such a logger may write to a handler of its own, such as a plug-in's file. */
+    @Test
+    void aPlatformLoggerStaysAsVerboseAsItWas() throws IOException {
+        Logger configured = Logger.getLogger("io.grpc");
+        configured.setLevel(Level.FINE);
+
+        String lines = logged("error", () -> configured.fine("only for its own handler"));
+
+        assertThat(Logger.getLogger("com.example.Audit").isLoggable(Level.INFO)).isTrue();
+        assertThat(configured.isLoggable(Level.FINE)).isTrue();
+        assertThat(lines).doesNotContain("its own handler");
+    }
+
     private static void logEverything(String name) {
         org.slf4j.Logger slf4j = LoggerFactory.getLogger(name);
         slf4j.debug("{} slf4j debug", name);

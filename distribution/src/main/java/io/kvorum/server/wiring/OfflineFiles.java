@@ -46,7 +46,7 @@ public final class OfflineFiles implements MemberFiles {
     /** Called by {@link java.util.ServiceLoader}. */
     public OfflineFiles() {
         this(Optional.empty());
-        LogSetup.apply("error", Map.of(), false, "stderr");
+        LogSetup.apply("warn", Map.of("io.kvorum", "error"), false, "stderr");
     }
 
     private OfflineFiles(Optional<Path> pluginDirectory) {

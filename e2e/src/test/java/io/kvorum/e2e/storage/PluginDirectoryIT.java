@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.slf4j.LoggerFactory;
 
 /** {@code kvorumutl} works on the data of a storage plug-in that only {@code --plugin-dir} provides. */
 final class PluginDirectoryIT {
@@ -83,6 +84,15 @@ final class PluginDirectoryIT {
 
         assertThat(run.status()).isOne();
         assertThat(run.text()).contains(directory.resolve("typo").toString());
+    }
+
+    @Test
+    void aPluginsWarningsAreLogged() {
+        succeed("inspect data --plugin-dir=jars");
+
+        assertThat(LoggerFactory.getLogger("com.example.Storage").isWarnEnabled())
+                .isTrue();
+        assertThat(LoggerFactory.getLogger("io.kvorum.Example").isWarnEnabled()).isFalse();
     }
 
     @Test

@@ -21,7 +21,7 @@ final class NewDirectory implements AutoCloseable {
     private final Path target;
     private final Path part;
     private final Path lockFile;
-    private final Closeable lock;
+    private Closeable lock = () -> {};
     private final Thread hook = new Thread(this::release, "kvorumutl-remove");
 
     /** @throws ComponentException if the target exists and is not an empty directory, or if another command is writing it */
@@ -41,6 +41,8 @@ final class NewDirectory implements AutoCloseable {
         } catch (VolumeLockedException inUse) {
             throw new ComponentException(
                     "another command is writing " + target + "; wait for it, or choose a new directory", inUse);
+        } catch (IOException ignored) {
+            // The target may be on a file system without locks.
         }
         remove();
         Volumes.createDirectoryDurably(volume, part);
@@ -60,7 +62,7 @@ final class NewDirectory implements AutoCloseable {
 
     private void release() {
         remove();
-        try (lock) {
+        try (Closeable unused = lock) {
             volume.delete(lockFile);
         } catch (IOException ignored) {
             // The next command reuses the file.

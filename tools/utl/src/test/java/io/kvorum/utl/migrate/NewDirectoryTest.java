@@ -43,6 +43,18 @@ final class NewDirectoryTest {
         assertThat(home.toFile().list()).containsExactly("data");
     }
 
+    /** As on a file system without locks. */
+    @Test
+    void writesTheDirectoryIfItsLockIsUnavailable(@TempDir Path home) throws IOException {
+        Files.createDirectory(home.resolve("data.kvorumutl-lock"));
+
+        try (NewDirectory directory = new NewDirectory(Volume.local(), home.resolve("data"))) {
+            directory.finish();
+        }
+
+        assertThat(home.toFile().list()).containsExactly("data");
+    }
+
     @Test
     void removesWhatAKilledCommandHasLeft(@TempDir Path home) throws IOException {
         Files.createFile(

@@ -216,6 +216,7 @@ class ResponseHeadersTest {
         assertHeader(locked, 4);
         var campaign = CampaignRequest.newBuilder().setName(EngineWorld.bytes("e"));
         assertHeader(world.call(elections::campaign, campaign.build()), 5);
+        world.run(Duration.ofSeconds(10)); // The second lease must outlast the first.
         var second = world.begin(elections::campaign, campaign.build(), EngineWorld.CALLER);
         world.run(Duration.ofSeconds(1));
         assertHeader(

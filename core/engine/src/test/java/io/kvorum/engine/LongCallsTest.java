@@ -33,6 +33,7 @@ import java.util.Optional;
 import java.util.concurrent.Executor;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Calls that last longer than their caller's token or permissions. Lease 1 holds the lock or leads, and the others wait. */
@@ -167,6 +168,31 @@ class LongCallsTest {
         engines.run(SECOND);
 
         assertThat(queue()).containsExactly("a/1");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "LOCK, false, mutex: session is expired",
+        "LOCK, true, mutex: session is expired",
+        "CAMPAIGN, false, election: not leader",
+        "CAMPAIGN, true, election: not leader"
+    })
+    void r371_aWaiterWhoseKeyWasDeletedDoesNotWin(Wait wait, boolean createdAgain, String error) {
+        enter(wait, 1, users.as("root"));
+        ImpatientCall abandoned = impatient();
+        enter(wait, 2, abandoned);
+        EngineWorld.Answer<?> sharing = enterAt(2, wait, 2, users.as("local"));
+        EngineWorld.Answer<?> next = enter(wait, 3, users.as("root"));
+        abandoned.giveUp();
+        engines.run(SECOND);
+        if (createdAgain) {
+            enterAt(1, wait, 2, users.as("local"));
+        }
+
+        revokeLease(1);
+
+        next.get();
+        assertThatThrownBy(sharing::get).hasMessage(error);
     }
 
     @Test

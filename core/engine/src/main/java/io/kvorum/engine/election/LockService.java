@@ -10,8 +10,6 @@ import io.kvorum.api.Watch;
 import io.kvorum.api.error.ErrorCode;
 import io.kvorum.api.error.KvorumException;
 import io.kvorum.api.etcdserverpb.DeleteRangeRequest;
-import io.kvorum.api.etcdserverpb.RangeRequest;
-import io.kvorum.api.etcdserverpb.RangeResponse;
 import io.kvorum.api.etcdserverpb.ResponseHeader;
 import io.kvorum.api.v3lockpb.LockRequest;
 import io.kvorum.api.v3lockpb.LockResponse;
@@ -42,31 +40,14 @@ public final class LockService implements Lock {
                         known,
                         request.getName(),
                         Optional.empty(),
-                        Reply.of(place -> confirm(known, place, answer), answer::fail))
-                .enter(request.getLease());
-    }
-
-    /** The lease may have ended while the call waited. */
-    private void confirm(RequestContext context, Candidate.Place place, Reply<LockResponse> reply) {
-        if (!place.waited()) {
-            reply.complete(locked(place.header(), place.key()));
-            return;
-        }
-        RangeRequest own = RangeRequest.newBuilder().setKey(place.key()).build();
-        keys.kv()
-                .range(
-                        context.detached(),
-                        own,
                         Reply.of(
-                                answer -> {
-                                    RangeResponse found = answer.toMessage();
-                                    if (found.getKvsCount() == 0) {
-                                        reply.fail(Errors.withText("mutex: session is expired"));
-                                    } else {
-                                        reply.complete(locked(found.getHeader(), place.key()));
-                                    }
-                                },
-                                reply::fail));
+                                place -> keys.confirm(
+                                        known,
+                                        place,
+                                        "mutex: session is expired",
+                                        answer.from(header -> locked(header, place.key()))),
+                                answer::fail))
+                .enter(request.getLease());
     }
 
     private static LockResponse locked(ResponseHeader header, ByteString key) {

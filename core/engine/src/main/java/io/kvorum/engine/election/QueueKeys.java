@@ -18,8 +18,11 @@ import io.kvorum.api.etcdserverpb.PutRequest;
 import io.kvorum.api.etcdserverpb.RangeRequest;
 import io.kvorum.api.etcdserverpb.RangeRequest.SortOrder;
 import io.kvorum.api.etcdserverpb.RangeRequest.SortTarget;
+import io.kvorum.api.etcdserverpb.RangeResponse;
 import io.kvorum.api.etcdserverpb.RequestOp;
+import io.kvorum.api.etcdserverpb.ResponseHeader;
 import io.kvorum.api.etcdserverpb.TxnRequest;
+import java.util.function.Consumer;
 
 /** The keys of those who want a lock or to lead: {@code <name>/<lease in hex>} (R361, R370), and what is done with them. */
 record QueueKeys(Kv kv, Lease lease, Watch watch) {
@@ -86,6 +89,24 @@ record QueueKeys(Kv kv, Lease lease, Watch watch) {
                 .addSuccess(RequestOp.newBuilder().setRequestDeleteRange(delete))
                 .build();
         kv.txn(caller, request, reply);
+    }
+
+    /** Fails with a text if the key was deleted during the wait: with its lease, or by another call that shares it. */
+    void confirm(RequestContext caller, Candidate.Place place, String lost, Reply<ResponseHeader> reply) {
+        if (!place.waited()) {
+            reply.complete(place.header());
+            return;
+        }
+        Consumer<RangeAnswer> check = answer -> {
+            RangeResponse found = answer.toMessage();
+            if (found.getKvsCount() > 0 && found.getKvs(0).getCreateRevision() == place.revision()) {
+                reply.complete(found.getHeader());
+            } else {
+                reply.fail(Errors.withText(lost));
+            }
+        };
+        kv.range(
+                caller.detached(), RangeRequest.newBuilder().setKey(place.key()).build(), Reply.of(check, reply::fail));
     }
 
     /** Reads the newest key that is older than a place, without its value. */

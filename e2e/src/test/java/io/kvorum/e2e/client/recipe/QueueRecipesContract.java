@@ -246,7 +246,7 @@ abstract class QueueRecipesContract extends EverydayCallsContract {
         }
     }
 
-    /** The server's own Lock and Campaign calls can report success to such a waiter. */
+    /** etcd's Lock and Campaign calls can report success to such a waiter. */
     @Test
     void aWaiterWhoseLeaseIsGoneJoinsAgainAndIsNotMistakenForTheOwner() throws InterruptedException {
         Ownership first = lock().lock();

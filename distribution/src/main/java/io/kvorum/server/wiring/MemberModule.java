@@ -53,6 +53,9 @@ final class MemberModule extends AbstractModule {
     /** Writing this much takes about ten times as long as waking a thread. Batches grow with the load, so a single client's stay below. */
     private static final long LARGE_BATCH_BYTES = 16L << 10;
 
+    /** Requests keep this many cores busy, so handing a batch to another thread only adds CPU time. */
+    private static final int CORES_WITHOUT_STORAGE_LANE = 2;
+
     private final Configuration configuration;
     private final OpenResources resources;
 
@@ -113,7 +116,7 @@ final class MemberModule extends AbstractModule {
                 runtime,
                 Math.min(APPLIED_AHEAD_BYTES_MAX, HeapFraction.APPLIED_AHEAD.of(heap)),
                 Math.min(QUEUED_BYTES_MAX, HeapFraction.QUEUED_FOR_STORAGE.of(heap)),
-                LARGE_BATCH_BYTES);
+                runtime.parallelism() > CORES_WITHOUT_STORAGE_LANE ? LARGE_BATCH_BYTES : Long.MAX_VALUE);
     }
 
     @Provides

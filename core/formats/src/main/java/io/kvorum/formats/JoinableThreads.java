@@ -39,16 +39,25 @@ public final class JoinableThreads implements ThreadFactory {
     public void join(Duration timeout) {
         long deadline = System.nanoTime() + timeout.toNanos();
         boolean interrupted = false;
-        for (Thread thread : threads) {
-            while (thread.isAlive() && !thread.equals(Thread.currentThread()) && deadline - System.nanoTime() > 0) {
-                try {
+        do {
+            interrupted |= Thread.interrupted();
+            joinInterruptibly(Duration.ofNanos(deadline - System.nanoTime()));
+        } while (Thread.currentThread().isInterrupted());
+        if (interrupted) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Like {@link #join}, but returns at once if the calling thread is interrupted. */
+    public void joinInterruptibly(Duration timeout) {
+        long deadline = System.nanoTime() + timeout.toNanos();
+        try {
+            for (Thread thread : threads) {
+                if (!thread.equals(Thread.currentThread())) {
                     TimeUnit.NANOSECONDS.timedJoin(thread, deadline - System.nanoTime());
-                } catch (InterruptedException postponed) {
-                    interrupted = true;
                 }
             }
-        }
-        if (interrupted) {
+        } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }
     }

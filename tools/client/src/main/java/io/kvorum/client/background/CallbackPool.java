@@ -114,6 +114,6 @@ final class CallbackPool {
             closed = true;
             notifyAll();
         }
-        factory.join(timeout);
+        factory.joinInterruptibly(timeout);
     }
 }

@@ -88,10 +88,10 @@ public final class Scheduler {
         EtcdException reason = clientClosed();
         timers.forEach(due -> due.completeExceptionally(reason));
         requests.shutdown();
-        requestThreads.join(CLOSE_TIMEOUT);
+        requestThreads.joinInterruptibly(CLOSE_TIMEOUT);
         callbacks.close(CLOSE_TIMEOUT);
         timer.shutdown();
-        timerThreads.join(CLOSE_TIMEOUT);
+        timerThreads.joinInterruptibly(CLOSE_TIMEOUT);
     }
 
     private EtcdException clientClosed() {

@@ -67,21 +67,38 @@ final class InterceptorsTest {
         assertThat(member.events).containsExactly("write", "PERMISSION_DENIED");
     }
 
+    /** A member that lags does not know the file yet. A second write would show in the file's index and in the previous node. */
     @Test
-    void aV2UpdateThatUnexpectedlyFindsAFileStillEmptiesIt() {
-        update(EMPTY_UPDATE);
-        assertThat(lastWrite().getRefresh())
-                .as("a refresh keeps the file's value")
-                .isTrue();
+    void aV2UpdateThatUnexpectedlyFindsAFileIsInterceptedAndWrittenOnce() {
+        KeysV2 keys = member.behind(call -> {
+                    held.add(call);
+                    call.proceed();
+                })
+                .find(KeysV2.class)
+                .orElseThrow();
+        keys.write(member.context, EMPTY_UPDATE, Reply.of(member.responses::add, member.responses::add));
+        assertThat(lastWrite().getAction()).isEqualTo(Action.COMPARE_AND_SWAP);
+        assertThat(lastWrite().getPreviousIndex()).as("no file has this index").isNegative();
         KeyAnswer updated =
                 new KeyAnswer.Event(Action.UPDATE, new KeyNode("/d", "", false, 0, 0, List.of(), 2, 1), null, 2);
 
-        member.<Reply<KeyAnswer>>lastArgument().complete(updated);
+        member.<Reply<KeyAnswer>>lastArgument().complete(new KeyAnswer.Refusal(KeyError.COMPARE_FAILED, "", 1));
         assertThat(member.responses).isEmpty();
         assertThat(lastWrite()).isEqualTo(EMPTY_UPDATE);
         member.<Reply<KeyAnswer>>lastArgument().complete(updated);
 
         assertThat(member.responses).containsExactly(updated);
+        assertThat(held).hasSize(1);
+    }
+
+    @Test
+    void aV2UpdateThatUnexpectedlyFindsADirectoryIsInterceptedAgainAsARange() {
+        update(EMPTY_UPDATE);
+
+        member.<Reply<KeyAnswer>>lastArgument().complete(new KeyAnswer.Refusal(KeyError.NOT_A_FILE, "/d", 1));
+
+        assertThat(member.responses).isEmpty();
+        assertThat(member.events).containsExactly("write", "PERMISSION_DENIED");
     }
 
     private void update(KeyWriteRequest request) {

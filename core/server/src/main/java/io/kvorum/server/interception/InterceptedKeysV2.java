@@ -60,15 +60,10 @@ record InterceptedKeysV2(KeysV2 keys, InterceptorChain chain, Function<String, N
             write(context, request, kind == NodeKind.DIRECTORY, reply);
             return;
         }
-        // The path may exist by the time that the write is applied. A directory refuses this refresh, and a file
-        // ignores its value.
-        KeyWriteRequest filesOnly =
-                request.toBuilder().setRefresh(true).setValue("-").build();
+        // The path may exist by the time that the write is applied.
         Consumer<KeyAnswer> onResponse = response -> {
-            if (response instanceof KeyAnswer.Refusal refusal && refusal.error() == KeyError.NOT_A_FILE) {
+            if (isRefusal(response, KeyError.NOT_A_FILE)) {
                 write(context, request, true, reply);
-            } else if (response instanceof KeyAnswer.Event && !request.getRefresh()) {
-                write(context, request, false, reply);
             } else {
                 reply.complete(response);
             }
@@ -78,7 +73,31 @@ record InterceptedKeysV2(KeysV2 keys, InterceptorChain chain, Function<String, N
                 context,
                 request,
                 Reply.of(onResponse, reply::fail),
-                observed -> keys.write(context, filesOnly, observed));
+                observed -> updateFile(context, request, observed));
+    }
+
+    /** Executes an update without a value so that a directory refuses it, and a file is written once. */
+    private void updateFile(RequestContext context, KeyWriteRequest update, Reply<KeyAnswer> reply) {
+        if (update.getRefresh()) {
+            keys.write(context, update.toBuilder().setValue("-").build(), reply); // A file ignores this value.
+            return;
+        }
+        KeyWriteRequest failingSwap = update.toBuilder()
+                .setAction(Action.COMPARE_AND_SWAP)
+                .setPreviousIndex(-1)
+                .build();
+        Consumer<KeyAnswer> onResponse = response -> {
+            if (isRefusal(response, KeyError.COMPARE_FAILED)) {
+                keys.write(context, update, reply);
+            } else {
+                reply.complete(response);
+            }
+        };
+        keys.write(context, failingSwap, Reply.of(onResponse, reply::fail));
+    }
+
+    private static boolean isRefusal(KeyAnswer response, KeyError error) {
+        return response instanceof KeyAnswer.Refusal refusal && refusal.error() == error;
     }
 
     private void write(RequestContext context, KeyWriteRequest request, boolean directory, Reply<KeyAnswer> reply) {

@@ -178,29 +178,30 @@ final class PeerTlsEvidenceTest {
         assertThat(warnings()).singleElement().asString().contains("\"test\"", "not verified");
     }
 
-    /** A listener without TLS could take the first bytes of a ClientHello for the length of a message, and allocate 350 MiB. */
+    /** A listener without TLS could misread a ClientHello, or stop accepting peers after a connection without a handshake. */
     @Test
-    void aTransportThatNeedNotVerifyPeersIsSentNoBytes() throws Exception {
-        try (ServerSocket listener = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+    void aTransportThatNeedNotVerifyPeersGetsNoConnection() throws Exception {
+        try (ServerSocket listener = new ServerSocket(0, 2, InetAddress.getByName("127.0.0.1"))) {
             listener.setSoTimeout(30_000);
             ServerUrl url = ServerUrl.parse("https://127.0.0.1:" + listener.getLocalPort());
-            PeerTransport transport = new TlsCheckedTransport(new NoPeers(), "test", url, () -> false, false);
-            CompletableFuture<Void> start = CompletableFuture.runAsync(transport::start);
-            try (Socket probe = listener.accept()) {
-                assertThat(probe.getInputStream().readAllBytes()).isEmpty();
+
+            new TlsCheckedTransport(new NoPeers(), "test", url, () -> false, false).start();
+
+            try (Socket peer = new Socket(listener.getInetAddress(), listener.getLocalPort());
+                    Socket first = listener.accept()) {
+                assertThat(first.getPort()).isEqualTo(peer.getLocalPort());
             }
-            start.get();
         }
     }
 
     @Test
-    void aLateIdentityCausesNoWarningWithoutVerification() {
+    void aLateIdentityCausesOnlyAWarningWithoutVerification() {
         member(Evidence.IDENTITY_TAKEN_FOR_EACH_CONNECTION, "https://127.0.0.1:" + FreePorts.next())
                 .setting("peer-auto-tls", "true")
                 .start()
                 .close();
 
-        assertThat(warnings()).isEmpty();
+        assertThat(warnings()).singleElement().asString().contains("not verified");
     }
 
     private List<String> warnings() {

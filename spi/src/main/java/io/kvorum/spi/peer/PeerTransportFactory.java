@@ -21,9 +21,9 @@ public interface PeerTransportFactory extends ComponentFactory<PeerTransport, Pe
 
     /**
      * Whether the transport encrypts its traffic and verifies its peers by its own means, or has no network to protect. Otherwise, with
-     * an {@code https} listen URL, it must take {@link PeerContext#serverIdentity()} before {@link PeerTransport#start()} returns, or
-     * when the member then connects to that URL. A member that has to verify peer certificates also begins a TLS handshake, and refuses
-     * to start if the identity is still not taken. Any other member logs a warning.
+     * an {@code https} listen URL, it must take {@link PeerContext#serverIdentity()} before {@link PeerTransport#start()} returns. If it
+     * does not, a member that has to verify peer certificates begins a TLS handshake with that URL, and refuses to start if the identity
+     * is still not taken. Any other member logs a warning.
      *
      * @return by default, true if the transport does not {@linkplain #listensOnSockets() listen on sockets}
      * @since 1.17

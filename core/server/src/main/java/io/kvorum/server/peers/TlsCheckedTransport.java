@@ -41,10 +41,11 @@ record TlsCheckedTransport(
     @Override
     public void start() {
         // Prepared first, because a transport without TLS accepts any peer until it is closed.
-        // If such a transport may keep running, it gets only a connection: it could misread a ClientHello and crash.
-        byte[] hello = verificationRequired && !tookIdentity.getAsBoolean() ? clientHello() : new byte[0];
+        // If such a transport may keep running, it gets no connection: one that is not from a peer could break it.
+        boolean probe = verificationRequired && !tookIdentity.getAsBoolean() && !url.isUnix();
+        byte[] hello = probe ? clientHello() : new byte[0];
         transport.start();
-        if (!tookIdentity.getAsBoolean() && !url.isUnix()) {
+        if (probe && !tookIdentity.getAsBoolean()) {
             sendToOwnListener(hello);
         }
         if (tookIdentity.getAsBoolean()) {

@@ -16,8 +16,11 @@ import io.kvorum.spi.interceptor.Interceptor;
 import io.kvorum.spi.interceptor.InterceptorContext;
 import io.kvorum.spi.interceptor.InterceptorFactory;
 import java.io.IOException;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
@@ -140,8 +143,47 @@ final class PluginFolderTest {
                 .hasMessageContainingAll("failing-1.0.jar", "failure in " + place);
     }
 
+    @Test
+    void theServersOwnRefusalIsQuotedWithoutItsExceptionClass() throws IOException {
+        Jars.plugin(FailingPlugin.class).text("newer", "").write(folder.resolve("failing-1.0.jar"));
+
+        assertThatThrownBy(() -> PluginRegistry.of(Jars.load(folder)))
+                .hasMessageContainingAll("failing-1.0.jar", "was built for SPI version")
+                .hasMessageNotContaining("ComponentException");
+    }
+
+    /** In a container, the application's files are visible only through the context class loader. */
+    @Test
+    void aParserOnTheClassPathKeepsTheApplicationsContextClassLoaderAndItsOwnException() throws IOException {
+        RuntimeException own = new IllegalStateException("no rules");
+        List<ClassLoader> seen = new ArrayList<>();
+        Kvorum.Builder member = Kvorum.embedded()
+                .inMemory()
+                .port(0)
+                .plugin(new FailingPlugin() {
+                    @Override
+                    public List<ConfigKey<?>> configKeys() {
+                        return List.of(ConfigKey.of("rules", "text", "", "Rules", text -> {
+                            seen.add(Thread.currentThread().getContextClassLoader());
+                            throw own;
+                        }));
+                    }
+                })
+                .setting("interceptors", "failing")
+                .setting("interceptor-failing-rules", "x");
+        ClassLoader before = Thread.currentThread().getContextClassLoader();
+        try (URLClassLoader application = new URLClassLoader(new URL[0], before)) {
+            Thread.currentThread().setContextClassLoader(application);
+
+            assertThatThrownBy(() -> member.start().close()).isSameAs(own);
+            assertThat(seen).containsOnly(application);
+        } finally {
+            Thread.currentThread().setContextClassLoader(before);
+        }
+    }
+
     /** Throws where a file in its jar says. */
-    public static final class FailingPlugin implements KvorumPlugin, InterceptorFactory {
+    public static class FailingPlugin implements KvorumPlugin, InterceptorFactory {
         public FailingPlugin() {
             failIn("constructor", "");
         }
@@ -160,7 +202,8 @@ final class PluginFolderTest {
 
         @Override
         public int spiVersion() {
-            return failIn("spiVersion", SpiVersion.CURRENT);
+            return failIn(
+                    "spiVersion", SpiVersion.CURRENT + (FailingPlugin.class.getResource("/newer") == null ? 0 : 1));
         }
 
         @Override

@@ -89,7 +89,7 @@ record OptionalComponents(PluginRegistry registry, Config values, Map<String, Gi
 
     static boolean differsFromDefault(Part part, ConfigKey<?> key, Given value) {
         try {
-            return part.call(() -> !key.defaultValue().equals(Optional.of(key.parse(value.text()))));
+            return part.evaluate(() -> !key.defaultValue().equals(Optional.of(key.parse(value.text()))));
         } catch (RuntimeException invalid) {
             return true; // The error is reported when the component's settings are read.
         }

@@ -37,12 +37,17 @@ public record Part(Port port, ComponentFactory<?, ?> factory, String plugin) {
 
     /** The settings of this part. */
     public List<ConfigKey<?>> configKeys() {
-        return call(factory::configKeys);
+        return evaluate(factory::configKeys);
     }
 
-    /** Like {@link #run}, for work with the part's settings. Any exception names the plug-in's jar. */
+    /** Does work with the part's settings. From the plug-in directory, it has the plug-in's context class loader, and a failure names the jar. */
+    public <T> T evaluate(Supplier<T> work) {
+        return PluginCode.load(factory.getClass(), description(), work);
+    }
+
+    /** Like {@link #evaluate}, for work without a result. */
     public void configure(Runnable work) {
-        PluginCode.load(factory.getClass(), description(), () -> {
+        evaluate(() -> {
             work.run();
             return null;
         });

@@ -34,18 +34,24 @@ final class PluginCode {
         }
     }
 
-    /** Like {@link #call}, while a plug-in is loaded or configured: every failure then names the jar of {@code type}. */
+    /**
+     * Like {@link #call}, while a plug-in from the plug-in directory is loaded or configured: every failure then names the jar of
+     * {@code type}. Code on the class path keeps the application's context class loader, and its own exceptions.
+     */
     static <T> T load(Class<?> type, String who, Supplier<T> work) {
+        if (!(type.getClassLoader() instanceof PluginClassLoader)) {
+            return work.get();
+        }
         String jar = JarOf.name(type);
         String named = who.contains(jar) ? who : who + " (" + jar + ")";
         try {
             return call(type.getClassLoader(), () -> named, work);
         } catch (Throwable failure) {
-            if (failure instanceof ComponentException known
-                    && String.valueOf(known.getMessage()).contains(jar)) {
-                throw known;
-            }
-            throw new ComponentException(named + " cannot be used: " + failure, failure);
+            String reason =
+                    failure instanceof ComponentException ? String.valueOf(failure.getMessage()) : failure.toString();
+            throw failure instanceof ComponentException known && reason.contains(jar)
+                    ? known
+                    : new ComponentException(named + " cannot be used: " + reason, failure);
         }
     }
 }

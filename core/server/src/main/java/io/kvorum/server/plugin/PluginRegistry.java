@@ -32,11 +32,15 @@ public final class PluginRegistry {
             parts.put(port, new TreeMap<>());
         }
         for (KvorumPlugin plugin : plugins) {
+            Class<?> type = plugin.getClass();
+            String who = "the plug-in " + type.getName();
             PluginCode.load(
-                    plugin.getClass(), "the plug-in " + plugin.getClass().getName(), () -> {
+                    type,
+                    who,
+                    () -> PluginCode.call(type.getClassLoader(), () -> who, () -> {
                         addPartsOf(plugin, parts);
                         return plugin;
-                    });
+                    }));
         }
         return new PluginRegistry(parts);
     }

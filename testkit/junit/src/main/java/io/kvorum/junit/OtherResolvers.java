@@ -2,39 +2,57 @@ package io.kvorum.junit;
 
 import java.util.Arrays;
 import java.util.List;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
+import org.junit.platform.commons.support.AnnotationSupport;
 
 /** The parameter resolvers of other extensions, such as Spring's. JUnit fails a test if two resolvers support one parameter. */
 final class OtherResolvers {
-    private static final ThreadLocal<Boolean> ASKING = new ThreadLocal<>();
+    /** Set while another resolver is being asked; true once that resolver has asked ours. */
+    private static final ThreadLocal<Boolean> DELEGATED = new ThreadLocal<>();
 
     private OtherResolvers() {}
 
     /** Whether one of them resolves the parameter. An annotation alone does not tell, because no extension may know it. */
     static boolean claim(ParameterContext parameter, ExtensionContext context) {
-        if (ASKING.get() != null) {
-            return true; // The other resolver delegates to ours, so it has no claim of its own.
+        if (DELEGATED.get() != null) {
+            DELEGATED.set(true);
+            return false;
         }
-        ASKING.set(true);
+        List<?> resolvers;
         try {
-            // JUnit has no public API that lists the registered extensions.
-            List<?> resolvers = (List<?>) Class.forName(
+            // JUnit has no public API that lists the registered extensions, and before 5.12 no internal one.
+            resolvers = (List<?>) Class.forName(
                             "org.junit.jupiter.engine.extension.ExtensionContextInternal",
                             false,
                             context.getClass().getClassLoader())
                     .getMethod("getExtensions", Class.class)
                     .invoke(context, ParameterResolver.class);
-            return resolvers.stream()
-                    .filter(resolver -> !(resolver instanceof KvorumExtension))
-                    .anyMatch(resolver -> ((ParameterResolver) resolver).supportsParameter(parameter, context));
-        } catch (ReflectiveOperationException unavailable) {
+        } catch (ReflectiveOperationException | IllegalArgumentException unavailable) {
             return Arrays.stream(parameter.getParameter().getAnnotations())
-                    .anyMatch(annotation ->
-                            annotation.annotationType().getName().startsWith("org.springframework.beans."));
-        } finally {
-            ASKING.remove();
+                            .anyMatch(annotation ->
+                                    annotation.annotationType().getName().startsWith("org.springframework.beans."))
+                    && hasSpring(context);
         }
+        return resolvers.stream().anyMatch(resolver -> claims((ParameterResolver) resolver, parameter, context));
+    }
+
+    /** A resolver that asks ours, and so ours too, has no claim of its own. */
+    private static boolean claims(ParameterResolver resolver, ParameterContext parameter, ExtensionContext context) {
+        DELEGATED.set(false);
+        try {
+            return resolver.supportsParameter(parameter, context) && !DELEGATED.get();
+        } finally {
+            DELEGATED.remove();
+        }
+    }
+
+    private static boolean hasSpring(ExtensionContext context) {
+        return AnnotationSupport.findRepeatableAnnotations(context.getElement(), ExtendWith.class).stream()
+                        .flatMap(annotation -> Arrays.stream(annotation.value()))
+                        .anyMatch(extension -> extension.getName().startsWith("org.springframework."))
+                || context.getParent().filter(OtherResolvers::hasSpring).isPresent();
     }
 }

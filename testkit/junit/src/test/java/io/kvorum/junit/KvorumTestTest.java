@@ -10,6 +10,7 @@ import io.kvorum.testing.TestCluster;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.ref.Cleaner;
+import java.lang.reflect.Proxy;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -94,6 +95,17 @@ final class KvorumTestTest {
     @Test
     void resolvesParametersForAnExtensionThatDelegatesToIt() {
         run(WithADelegatingExtension.class, 1);
+    }
+
+    @Test
+    void resolvesParametersForAnExtensionThatHasADefaultForThem() {
+        run(WithDefaults.class, 1);
+    }
+
+    /** Such a context does not list the extensions, as none does before JUnit 5.12. */
+    @Test
+    void resolvesParametersInAContextThatAnotherExtensionWraps() {
+        run(WithAWrappedContext.class, 1);
     }
 
     @Test
@@ -250,7 +262,7 @@ final class KvorumTestTest {
         }
     }
 
-    static final class Delegating implements ParameterResolver {
+    static class Delegating implements ParameterResolver {
         private final KvorumExtension etcd = KvorumExtension.of(KvorumCluster.of(1));
 
         @Override
@@ -266,6 +278,45 @@ final class KvorumTestTest {
 
     @ExtendWith(Delegating.class)
     static class WithADelegatingExtension {
+        @Test
+        void getsTheCluster(KvorumCluster etcd) {
+            assertThat(etcd.endpoints()).isNotEmpty();
+        }
+    }
+
+    static final class Defaults extends Delegating {
+        @Override
+        public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
+            return super.supportsParameter(parameter, context)
+                    || parameter.getParameter().getType() == String.class;
+        }
+
+        @Override
+        public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
+            return super.supportsParameter(parameter, context) ? super.resolveParameter(parameter, context) : "default";
+        }
+    }
+
+    @ExtendWith(Defaults.class)
+    static class WithDefaults {
+        @Test
+        void getsTheEndpoints(String endpoints, KvorumCluster etcd) {
+            assertThat(endpoints).isEqualTo(etcd.endpoints());
+        }
+    }
+
+    static final class Wrapping extends Delegating {
+        @Override
+        public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
+            return super.supportsParameter(parameter, (ExtensionContext) Proxy.newProxyInstance(
+                    getClass().getClassLoader(),
+                    new Class<?>[] {ExtensionContext.class},
+                    (proxy, method, arguments) -> method.invoke(context, arguments)));
+        }
+    }
+
+    @ExtendWith(Wrapping.class)
+    static class WithAWrappedContext {
         @Test
         void getsTheCluster(KvorumCluster etcd) {
             assertThat(etcd.endpoints()).isNotEmpty();

@@ -1,11 +1,8 @@
 package io.kvorum.api.answer;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.CodedOutputStream;
-import com.google.protobuf.UnsafeByteOperations;
 import io.kvorum.api.error.KvorumException;
 import io.kvorum.api.etcdserverpb.WatchResponse;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -36,7 +33,7 @@ public final class EncodedEvents {
     }
 
     /**
-     * Encodes a batch.
+     * Encodes a batch. Large events are shared instead of copied, unless that would keep other bytes alive.
      *
      * @param events each an {@code mvccpb.Event} in wire form, see {@link Events}, in revision order
      * @throws KvorumException if the block is longer than gRPC can carry
@@ -54,15 +51,7 @@ public final class EncodedEvents {
                     size + Wire.delimitedSize(FIELD, events.get(i).size()));
         }
         starts[count] = (int) size;
-        byte[] bytes = new byte[(int) size];
-        CodedOutputStream out = CodedOutputStream.newInstance(bytes);
-        try {
-            Wire.writeRows(out, FIELD, events);
-        } catch (IOException cause) {
-            throw new IllegalStateException("events are longer than their computed sizes", cause);
-        }
-        out.checkNoSpaceLeft();
-        return new EncodedEvents(UnsafeByteOperations.unsafeWrap(bytes), starts, 0, count);
+        return new EncodedEvents(SharedFields.encodeAll(FIELD, events), starts, 0, count);
     }
 
     /**

@@ -118,7 +118,7 @@ final class SharedRead {
     }
 
     /**
-     * The events from a revision on. The calls must come in ascending order. A part is a copy, because a stream is charged only for what
+     * The events from a revision on. The calls must come in ascending order. A part is a new block, because a stream is charged only for what
      * it sends, and must not keep the whole block alive.
      */
     EncodedEvents eventsFrom(long revision) {

@@ -110,7 +110,7 @@ final class UnsentResponses {
         }
 
         boolean offerTo(Sink<WatchAnswer> sink) {
-            // Merging copies the events, so it waits until the sink is likely to take them.
+            // Merging copies small events, so it waits until the sink is likely to take them.
             return parts.size() == 1 ? sink.offer(last()) : sink.isReady() && sink.offer(merged());
         }
 

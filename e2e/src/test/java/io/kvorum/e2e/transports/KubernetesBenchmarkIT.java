@@ -34,6 +34,7 @@ final class KubernetesBenchmarkIT {
                         "size on disk",
                         "resident memory",
                         "longest JVM pause",
+                        "CPU time of the server per write",
                         "restart after a kill");
         assertThat(output.resolve("plots.svg")).isNotEmptyFile();
         assertThat(output).isDirectoryContaining("glob:**/kvorum-jvm-*.log");

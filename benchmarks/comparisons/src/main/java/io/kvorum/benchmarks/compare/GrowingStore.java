@@ -5,7 +5,12 @@ import static io.kvorum.benchmarks.result.Figure.mebibytes;
 import io.kvorum.benchmarks.load.Measurement;
 import io.kvorum.benchmarks.load.Workload;
 import io.kvorum.benchmarks.result.Figure;
+import io.kvorum.benchmarks.result.Trial;
+import io.kvorum.benchmarks.server.JvmLogs;
 import io.kvorum.benchmarks.server.MeasuredServer;
+import io.kvorum.benchmarks.server.ServerCommand;
+import java.io.IOException;
+import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -18,7 +23,7 @@ import java.util.Objects;
  * @param sizes numbers of keys, ascending
  * @param seconds the duration of each workload
  */
-record GrowingStore(List<Long> sizes, double seconds) implements ServerTrial {
+record GrowingStore(List<Long> sizes, double seconds) implements Trial {
     private static final int FILL_SECONDS_MAX = 7200;
     private static final int RANGE_KEYS = 10_000;
 
@@ -34,20 +39,27 @@ record GrowingStore(List<Long> sizes, double seconds) implements ServerTrial {
     private static final int SCATTERED_DURATION_FACTOR = 6;
 
     @Override
-    public List<Result> measure(MeasuredServer server) throws InterruptedException {
+    public List<Result> measure(ServerCommand command, PrintWriter progress) throws IOException, InterruptedException {
+        try (JvmLogs logs = new JvmLogs();
+                MeasuredServer server = logs.enable(command).start()) {
+            return measure(server, logs);
+        }
+    }
+
+    private List<Result> measure(MeasuredServer server, JvmLogs logs) throws IOException, InterruptedException {
         server.drive(Workload.rangeFill(), RANGE_KEYS + 1L, FILL_SECONDS_MAX);
         List<Result> results = new ArrayList<>();
         long stored = 0;
         double firstRate = 0;
         for (long size : sizes) {
             long batches = Workload.batchesFor(size - stored);
-            Measurement filling = server.drive(Workload.batchFill(stored, size), batches, FILL_SECONDS_MAX);
-            stored = size;
             String suffix = label(size);
-            results.add(new Result("fill" + suffix, figuresOf(filling)));
-            results.add(new Result("get1000" + suffix, load(server, Workload.bulkGets(1000, 100, size))));
-            results.add(new Result("range10000" + suffix, load(server, Workload.ranges(8, 4))));
-            Map<Figure, Double> puts = load(server, Workload.puts(1000, 100, PUT_KEYS));
+            results.add(new Result(
+                    "fill" + suffix, drive(server, logs, Workload.batchFill(stored, size), batches, FILL_SECONDS_MAX)));
+            stored = size;
+            results.add(new Result("get1000" + suffix, load(server, logs, Workload.bulkGets(1000, 100, size))));
+            results.add(new Result("range10000" + suffix, load(server, logs, Workload.ranges(8, 4))));
+            Map<Figure, Double> puts = load(server, logs, Workload.puts(1000, 100, PUT_KEYS));
             double rate = Objects.requireNonNull(puts.get(Figure.RATE));
             if (firstRate > 0) {
                 puts.put(Figure.RATE_GROWN, rate / firstRate);
@@ -55,11 +67,11 @@ record GrowingStore(List<Long> sizes, double seconds) implements ServerTrial {
                 firstRate = rate;
             }
             results.add(new Result("put1000" + suffix, puts));
-            results.add(new Result("put1" + suffix, load(server, Workload.puts(1, 1, PUT_KEYS))));
+            results.add(new Result("put1" + suffix, load(server, logs, Workload.puts(1, 1, PUT_KEYS))));
             results.add(new Result("member" + suffix, measureMember(server)));
         }
         // At the end only, since the history of these puts would stay in the larger stores.
-        results.add(new Result("scattered" + label(stored), scattered(server, stored)));
+        results.add(new Result("scattered" + label(stored), scattered(server, logs, stored)));
         return results;
     }
 
@@ -67,15 +79,30 @@ record GrowingStore(List<Long> sizes, double seconds) implements ServerTrial {
         return String.format(Locale.ROOT, ", %,d keys", size);
     }
 
-    private Map<Figure, Double> load(MeasuredServer server, Workload workload) throws InterruptedException {
-
+    private Map<Figure, Double> load(MeasuredServer server, JvmLogs logs, Workload workload)
+            throws IOException, InterruptedException {
         // Warm-up run: at each size the server has just started, and the JIT compiler is still busy.
         server.drive(workload, Long.MAX_VALUE, seconds);
-        return figuresOf(server.drive(workload, Long.MAX_VALUE, seconds));
+        return drive(server, logs, workload, Long.MAX_VALUE, seconds);
     }
 
-    private static Map<Figure, Double> figuresOf(Measurement measured) {
-        return Figure.of(measured, Figure.RATE, Figure.P50, Figure.P99, Figure.CPU, Figure.FAILURES);
+    private static Map<Figure, Double> drive(
+            MeasuredServer server, JvmLogs logs, Workload workload, long count, double secondsMax)
+            throws IOException, InterruptedException {
+        logs.takeLongestPause();
+        Measurement measured = server.drive(workload, count, secondsMax);
+        Map<Figure, Double> figures = Figure.of(
+                measured,
+                Figure.RATE,
+                Figure.P50,
+                Figure.P99,
+                Figure.SLOWEST,
+                Figure.CPU,
+                Figure.RESIDENT,
+                Figure.FAILURES);
+        figures.put(Figure.LONGEST_PAUSE, logs.takeLongestPause());
+        figures.remove(Figure.LONGEST_PAUSE, Double.NaN);
+        return figures;
     }
 
     private Map<Figure, Double> measureMember(MeasuredServer server) throws InterruptedException {
@@ -97,10 +124,10 @@ record GrowingStore(List<Long> sizes, double seconds) implements ServerTrial {
     }
 
     /** Puts spread over the whole key space: the worst case for checkpoints, and therefore for recovery. */
-    private Map<Figure, Double> scattered(MeasuredServer server, long size) throws InterruptedException {
+    private Map<Figure, Double> scattered(MeasuredServer server, JvmLogs logs, long size)
+            throws IOException, InterruptedException {
         Workload puts = Workload.bulkPuts(1000, 100, size);
-        Map<Figure, Double> figures =
-                figuresOf(server.drive(puts, Long.MAX_VALUE, SCATTERED_DURATION_FACTOR * seconds));
+        Map<Figure, Double> figures = drive(server, logs, puts, Long.MAX_VALUE, SCATTERED_DURATION_FACTOR * seconds);
         figures.put(Figure.RECOVERY, server.secondsToRestart(true));
         figures.put(Figure.RESIDENT, Figure.residentMebibytes(server.pids()));
         return figures;

@@ -1,6 +1,5 @@
 package io.kvorum.benchmarks.compare;
 
-import com.google.common.base.Preconditions;
 import io.kvorum.benchmarks.load.Measurement;
 import io.kvorum.benchmarks.load.Workload;
 import io.kvorum.benchmarks.profile.WarmUp;
@@ -10,10 +9,10 @@ import io.kvorum.benchmarks.result.Rounds;
 import io.kvorum.benchmarks.result.Trial.Result;
 import io.kvorum.benchmarks.server.MeasuredMember;
 import io.kvorum.benchmarks.server.MeasuredServer;
+import io.kvorum.benchmarks.server.ProgramRun;
 import io.kvorum.benchmarks.server.ServerCommand;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.DoubleSummaryStatistics;
@@ -21,7 +20,6 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -30,8 +28,6 @@ import java.util.stream.Collectors;
  * but shows what limits it: the busiest thread, and the collector's pauses. A server that is not a JVM gets only its total.
  */
 record ThreadTimes(long keys, double seconds) {
-    private static final int POD_BYTES = 12_000;
-
     /** Threads with a smaller share of the CPU time are not listed. */
     private static final double SHARE_MIN = 0.02;
 
@@ -39,8 +35,8 @@ record ThreadTimes(long keys, double seconds) {
     private static final Pattern PAUSE = Pattern.compile("(?m) Pause .* (\\d+[.,]\\d+)ms$");
     private static final Pattern COLLECTOR = Pattern.compile("\\[gc *] Using ");
 
-    /** Their work ends when the member has settled, or is counted as pauses. */
-    private static final Pattern JVM_THREAD = Pattern.compile("C[12] Compiler.*|VM Thread|GC Thread.*");
+    /** Their work ends when the member has settled, is counted as pauses, or runs beside the requests. */
+    private static final Pattern JVM_THREAD = Pattern.compile("C[12] Compiler.*|VM Thread|GC Thread.*|G1 .*");
 
     /** Makes a JVM see this many cores, and log its collections. */
     static ServerCommand onCores(ServerCommand command, int cores) {
@@ -52,17 +48,20 @@ record ThreadTimes(long keys, double seconds) {
             throws IOException, InterruptedException {
         Workload puts = Workload.puts(1000, 100, keys);
         Workload single = Workload.puts(1, 1, keys);
-        Workload pods = Workload.podFill(POD_BYTES);
+        Workload pods = Workload.podFill(12_000);
+        Workload largePods = Workload.podFill(30_000);
         for (MeasuredServer server : servers) {
             (warmUp ? WarmUp.FULL : WarmUp.NONE).run(server, "", () -> {
                 server.drive(puts, Long.MAX_VALUE, 6);
                 server.drive(pods, Long.MAX_VALUE, 3);
+                server.drive(largePods, Long.MAX_VALUE, 2);
                 server.drive(single, Long.MAX_VALUE, 1);
             });
         }
         List<Rounds.Step<MeasuredServer>> steps = List.of(
                 (server, round) -> measure("put", puts, server),
                 (server, round) -> measure("12 kB put", pods, server),
+                (server, round) -> measure("30 kB put", largePods, server),
                 (server, round) -> List.of(total("put, one client", server.drive(single, Long.MAX_VALUE, seconds))));
         return new Rounds<>(servers, progress).run(rounds, steps);
     }
@@ -114,23 +113,12 @@ record ThreadTimes(long keys, double seconds) {
     }
 
     /** Linux shortens thread names to 15 characters, so the JVM is asked. */
-    private static Map<String, Double> cpuMillis(MeasuredServer server) throws IOException, InterruptedException {
+    private static Map<String, Double> cpuMillis(MeasuredServer server) throws IOException {
         Path jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd");
-        Path output = server.directory().resolve("threads.txt");
-        Process process = new ProcessBuilder(jcmd.toString(), "" + server.pids().get(0), "Thread.print")
-                .redirectErrorStream(true)
-                .redirectOutput(output.toFile())
-                .start();
-        try {
-            boolean succeeded = process.waitFor(1, TimeUnit.MINUTES) && process.exitValue() == 0;
-            String dump = Files.readString(output);
-            Preconditions.checkState(succeeded, "jcmd cannot list the threads of %s: %s", server.name(), dump);
-            return THREAD.matcher(dump)
-                    .results()
-                    .collect(Collectors.toMap(row -> row.group(1), row -> number(row.group(2)), Double::sum));
-        } finally {
-            process.destroyForcibly();
-        }
+        return THREAD.matcher(ProgramRun.outputOf(
+                        List.of(jcmd.toString(), "" + server.pids().get(0), "Thread.print")))
+                .results()
+                .collect(Collectors.toMap(row -> row.group(1), row -> number(row.group(2)), Double::sum));
     }
 
     /** The JVM uses the locale's decimal separator. */

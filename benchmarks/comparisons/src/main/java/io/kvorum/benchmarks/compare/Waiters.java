@@ -20,7 +20,7 @@ record Waiters(int waitersPerKind) implements Trial {
 
     @Override
     public List<Result> measure(ServerCommand command, PrintWriter progress) throws InterruptedException {
-        try (MeasuredServer server = command.with("KVORUM_JAVA_OPTS", "-Xmx1g").start()) {
+        try (MeasuredServer server = command.withJavaOptions("-Xmx1g").start()) {
             int count = possible(server, progress);
             ClientAddress address = server.members().get(0).address();
             long begun = System.nanoTime();

@@ -22,9 +22,10 @@ final class ThreadTimesTest {
                 [61.004s][info][gc] GC(54) Pause Young (Allocation Failure) 63M->44M(72M) 13.500ms
                 [62,562s][info][gc] GC(55) Pause Full (System.gc()) 59M->35M(86M) 322,250ms
                 [63.001s][info][gc] GC(56) Concurrent Mark Cycle 41.000ms
+                [63.002s][info][gc] GC(56) Pause Remark 30M->28M(64M) 4.000ms
                 """;
 
-        assertThat(ThreadTimes.pauseMillis(log).getSum()).isEqualTo(335.75);
+        assertThat(ThreadTimes.pauseMillis(log).getSum()).isEqualTo(339.75);
     }
 
     @Test
@@ -42,6 +43,7 @@ final class ThreadTimesTest {
             assertThat(busiest).isPositive();
             assertThat(results.figure("put", "jvm", Figure.COMPUTED_RATE)).hasValue(1e6 / (busiest + pauses));
             assertThat(results.workloads()).anyMatch(name -> name.startsWith("12 kB put, "));
+            assertThat(results.workloads()).anyMatch(name -> name.startsWith("30 kB put, "));
             assertThat(results.figure("put", "other", Figure.CPU)).isPresent();
             assertThat(results.figure("put", "other", Figure.BUSIEST_THREAD)).isEmpty();
         }

@@ -60,8 +60,14 @@ record Counters(
         result.put(Metric.RESIDENT, usage.residentBytes() / MIB);
         result.put(Metric.BACKLOG, (double) backlog);
         result.put(Metric.BACKLOG_SECONDS, backlog / writeRate);
-        result.put(Metric.SERVER_CPU, rateSince(start, counters -> counters.usage.cpuSeconds()));
-        result.put(Metric.GENERATOR_CPU, rateSince(start, Counters::generatorCpuSeconds));
+        double serverCores = rateSince(start, counters -> counters.usage.cpuSeconds());
+        double generatorCores = rateSince(start, Counters::generatorCpuSeconds);
+        result.put(Metric.SERVER_CPU, serverCores);
+        result.put(Metric.SERVER_CPU_PER_WRITE, 1e6 * serverCores / writeRate);
+        result.put(
+                Metric.COMPILERS, 100 * rateSince(start, counters -> counters.usage.compilerSeconds()) / serverCores);
+        result.put(Metric.GENERATOR_CPU, generatorCores);
+        result.put(Metric.GENERATOR_CPU_PER_WRITE, 1e6 * generatorCores / writeRate);
         result.put(Metric.COMPACTIONS, (double) compactions.compactions());
         if (compactions.compactions() > 0) {
             double outside =

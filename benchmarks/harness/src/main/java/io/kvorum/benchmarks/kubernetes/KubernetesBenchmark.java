@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.grpc.StatusRuntimeException;
 import io.kvorum.benchmarks.catchup.CatchUpRun;
 import io.kvorum.benchmarks.load.Workload;
+import io.kvorum.benchmarks.profile.WarmUp;
 import io.kvorum.benchmarks.server.MeasuredServer;
 import io.kvorum.benchmarks.server.ServerCommand;
 import io.kvorum.benchmarks.server.ServerOptions;
@@ -114,11 +115,7 @@ final class KubernetesBenchmark implements Callable<Integer> {
             results.add(result);
             attempt(results, result, () -> measureRunningCluster(result));
         }
-        List<ServerCommand> singles = servers.commands(configurations, 1);
-        if (singles.size() > 1) {
-            warmUpGenerator(singles.get(singles.size() - 1));
-        }
-        for (ServerCommand command : singles) {
+        for (ServerCommand command : servers.commands(configurations, 1)) {
             RunResult result = new RunResult(command.name());
             results.add(result);
             attempt(results, result, () -> measure(command, result));
@@ -182,21 +179,27 @@ final class KubernetesBenchmark implements Callable<Integer> {
         }
     }
 
-    /** Otherwise this program's JIT compilers would take half a core from the first server alone. */
-    private void warmUpGenerator(ServerCommand command) throws InterruptedException {
-        progress.println("warming up the load generator on " + command.name());
-        try (StartedServer server = new StartedServer(command, output)) {
-            new LoadRun(scenario.forWarmUp(), server.target(), new RunResult("warm-up"), progress).run();
-        } catch (RuntimeException | IOException failure) {
-            progress.println("the warm-up failed, so the first server is at a disadvantage: " + describe(failure));
+    /** The JIT compilers do not decide when it ends, so that all servers get the same. It also warms up this program. */
+    private void warmUp(StartedServer server, RunResult unreported) throws IOException, InterruptedException {
+        Scenario small = scenario.forWarmUp();
+        WarmUp onePass = new WarmUp(small.seconds, small.seconds);
+        Target target = server.target();
+        try {
+            onePass.run(server.processes(), target.prefix(), new LoadRun(small, target, unreported, progress)::run);
+        } catch (StatusRuntimeException failure) {
+            // Not every etcd-compatible server can compact and defragment.
+            progress.println(unreported.server() + " failed: " + describe(failure));
         }
+        server.reconnect();
     }
 
     private void measure(ServerCommand command, RunResult result) throws IOException, InterruptedException {
         try (StartedServer server = new StartedServer(command, output)) {
+            warmUp(server, new RunResult(command.name() + ", warm-up"));
+            server.jvmLogs().takeLongestPause();
             LoadRun run = new LoadRun(scenario, server.target(), result, progress);
             run.run();
-            result.put(Metric.LONGEST_PAUSE, server.longestPause());
+            result.put(Metric.LONGEST_PAUSE, server.jvmLogs().takeLongestPause());
             run.loadWarm();
             if (!noRestart) {
                 progress.println(command.name() + ": restarting");

@@ -37,15 +37,21 @@ final class LoadRun {
         this.result = result;
         client = target.client();
         log = new WriteLog(scenario.historyBytes());
-        pods = new Population(writer(StoreClient.Connection.PODS, "pods", scenario.podBytes), scenario.pods());
-        leases = new Population(writer(StoreClient.Connection.LEASES, "leases", LEASE_BYTES), scenario.nodes);
-        events = writer(StoreClient.Connection.EVENTS, "events", EVENT_BYTES);
+        pods = pods("pods", scenario.pods());
+        leases = new Population(
+                writer(StoreClient.Connection.LEASES, "leases", LEASE_BYTES, scenario.nodes), scenario.nodes);
+        events = writer(StoreClient.Connection.EVENTS, "events", EVENT_BYTES, (int)
+                Math.ceil(scenario.eventRate * scenario.seconds + 1));
         compactor = new Compactor(client, log, scenario.historyBytes() > 0);
         sampler = new Sampler(this::counters, log, result, progress);
     }
 
-    private ObjectWriter writer(StoreClient.Connection connection, String name, int valueBytes) {
-        return new ObjectWriter(client, connection, Resource.under(target.prefix(), name, valueBytes), log);
+    private ObjectWriter writer(StoreClient.Connection connection, String name, int valueBytes, int objects) {
+        return new ObjectWriter(client, connection, Resource.under(target.prefix(), name, valueBytes), objects, log);
+    }
+
+    private Population pods(String name, int count) {
+        return new Population(writer(StoreClient.Connection.PODS, name, scenario.podBytes, count), count);
     }
 
     Resource pods() {
@@ -78,10 +84,9 @@ final class LoadRun {
         }
     }
 
-    /** Creates further pods after {@link #run}, when the server's JIT compilers no longer slow it down. */
+    /** Creates further pods after {@link #run}. */
     void loadWarm() throws InterruptedException {
-        int count = Math.min(scenario.pods(), WARM_PODS_MAX);
-        Population more = new Population(writer(StoreClient.Connection.PODS, "morepods", scenario.podBytes), count);
+        Population more = pods("morepods", Math.min(scenario.pods(), WARM_PODS_MAX));
         Counters before = sampler.begin(Sample.Phase.WARM_LOAD);
         Counters after = sampler.await(more.writeAll(scenario.podWriters + scenario.leaseWriters, () -> true));
         result.put(Metric.WARM_LOAD_RATE, after.rateSince(before, Counters::writes));
@@ -90,6 +95,7 @@ final class LoadRun {
     /** Returns the counters at the start. */
     private Counters load() throws InterruptedException {
         int concurrency = scenario.podWriters + scenario.leaseWriters;
+        client.connect();
         Counters start = sampler.begin(Sample.Phase.LOAD);
         Counters beforePods = sampler.await(leases.writeAll(concurrency, () -> running));
         Counters afterPods = sampler.await(pods.writeAll(concurrency, () -> running));
@@ -121,7 +127,8 @@ final class LoadRun {
             listener.ended(end.writes() - start.writes(), end.secondsSince(start));
             end.summarize(start, result);
             lister.figures().forEach(result::put);
-            result.put(Metric.WRITE_P99, sampler.p99Millis());
+            result.put(Metric.WRITE_P99, sampler.writeMillis(99));
+            result.put(Metric.SLOWEST_WRITE, sampler.writeMillis(100));
             result.put(Metric.EVENTS, (double) events.writes());
             result.put(Metric.EXPIRED_EVENTS, (double) eventWatcher.deletes());
             if (scenario.historyBytes() > 0) {

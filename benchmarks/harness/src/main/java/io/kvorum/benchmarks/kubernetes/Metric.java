@@ -12,6 +12,7 @@ enum Metric {
     POD_RATE("pod updates/s", 0, Bound.atLeastTimes(2)),
     LEASE_RATE("node lease updates/s", 0, Bound.atLeastTimes(2)),
     WRITE_P99("write p99, ms", 1),
+    SLOWEST_WRITE("slowest write, ms", 0),
     GET_P50("GET from the watch cache, p50, ms", 1, Bound.atMostTimes(0.7)),
     GET_P99("GET from the watch cache, p99, ms", 1, Bound.atMostTimes(0.7)),
     GET_TIMEOUTS("GETs that timed out after " + CachedGets.TIMEOUT_SECONDS + " s", 0),
@@ -42,7 +43,10 @@ enum Metric {
     CATCH_UP_SNAPSHOTS("snapshots sent to the follower", 0),
     FAILED_REQUESTS("requests that timed out or were refused", 0),
     SERVER_CPU("CPU of the server during the updates, cores", 2),
-    GENERATOR_CPU("CPU of the load generator, cores", 2);
+    SERVER_CPU_PER_WRITE("CPU time of the server per write, µs", 0),
+    COMPILERS("share of its JIT compilers, %", 0),
+    GENERATOR_CPU("CPU of the load generator, cores", 2),
+    GENERATOR_CPU_PER_WRITE("CPU time of the load generator per write, µs", 0);
 
     private final String title;
     private final int decimals;

@@ -8,6 +8,7 @@ import io.kvorum.api.etcdserverpb.RangeResponse;
 import io.kvorum.api.etcdserverpb.TxnRequest;
 import io.kvorum.api.etcdserverpb.TxnResponse;
 import io.kvorum.benchmarks.load.PodValues;
+import java.util.Arrays;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -19,20 +20,27 @@ final class ObjectWriter {
     private static final int ATTEMPTS = 10;
     private static final long RETRY_MILLIS = 500;
 
+    /** Beyond this size, objects repeat the values of others, but so far apart that no block of a store compresses better. */
+    private static final int VALUES_BYTES_MAX = 32 << 20;
+
     private final StoreClient client;
     private final StoreClient.Connection connection;
     private final Resource resource;
     private final WriteLog log;
     private final long firstSeed;
+    private final byte[][] values;
     private final AtomicLong writes = new AtomicLong();
     private volatile LongConsumer listener = revision -> {};
 
-    ObjectWriter(StoreClient client, StoreClient.Connection connection, Resource resource, WriteLog log) {
+    /** Makes the values of about this many objects, so that a write only has to change a few fields. */
+    ObjectWriter(StoreClient client, StoreClient.Connection connection, Resource resource, int objects, WriteLog log) {
         this.client = client;
         this.connection = connection;
         this.resource = resource;
         this.log = log;
         this.firstSeed = (long) resource.name().hashCode() << 32;
+        this.values = new byte[Math.min(objects, VALUES_BYTES_MAX / resource.valueBytes())][];
+        Arrays.setAll(values, index -> PodValues.of(firstSeed + index, resource.valueBytes()));
     }
 
     Resource resource() {
@@ -58,7 +66,7 @@ final class ObjectWriter {
      */
     CompletableFuture<Long> write(int index, long modRevision, long lease) {
         ByteString key = resource.key(index);
-        byte[] value = PodValues.version(firstSeed + index, modRevision, resource.valueBytes());
+        byte[] value = PodValues.version(values[index % values.length], firstSeed + index, modRevision);
         TxnRequest.Builder request = TxnRequest.newBuilder();
         request.addCompareBuilder()
                 .setKey(key)

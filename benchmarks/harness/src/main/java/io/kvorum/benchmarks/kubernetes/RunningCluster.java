@@ -81,7 +81,7 @@ final class RunningCluster implements AutoCloseable {
         StatusResponse status = client.on(StoreClient.Connection.CONTROL).status();
         // A store that compresses may report a smaller size than the one that counts toward its quota.
         requireRoom(Math.max(size(status), options.allowCompaction ? 0 : initialBytes + dataBytes));
-        return new Target.Usage((double) status.getDbSize(), Double.NaN, Double.NaN, Double.NaN);
+        return new Target.Usage((double) status.getDbSize(), Double.NaN, Double.NaN, Double.NaN, Double.NaN);
     }
 
     private void logIn() {

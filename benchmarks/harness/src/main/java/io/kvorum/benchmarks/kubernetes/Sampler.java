@@ -64,9 +64,9 @@ final class Sampler {
         }
     }
 
-    /** The 99th percentile of the write latency in this phase. */
-    double p99Millis() {
-        return latencies.getValueAtPercentile(99) / 1e6;
+    /** A percentile of the write latency in this phase. */
+    double writeMillis(double percentile) {
+        return latencies.getValueAtPercentile(percentile) / 1e6;
     }
 
     private void sample() {

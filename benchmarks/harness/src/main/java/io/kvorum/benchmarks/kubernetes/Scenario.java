@@ -17,6 +17,9 @@ final class Scenario {
         NONE
     }
 
+    private static final int WARM_UP_SECONDS = 30;
+    private static final int WARM_UP_BYTES = 120_000_000;
+
     @Option(names = "--nodes", description = "Nodes, each with a node lease of 450 bytes (default: ${DEFAULT-VALUE}).")
     int nodes = 10_000;
 
@@ -34,6 +37,13 @@ final class Scenario {
 
     @Option(names = "--seconds", description = "Duration of the updates (default: ${DEFAULT-VALUE}).")
     double seconds = 60;
+
+    @Option(
+            names = "--warmup",
+            description =
+                    "Seconds of unreported updates on each started server; 0 for none (default: --seconds, at most "
+                            + WARM_UP_SECONDS + ").")
+    private @Nullable Double warmup;
 
     @Option(names = "--pod-writers", description = "Concurrent pod updates (default: ${DEFAULT-VALUE}).")
     int podWriters = 24;
@@ -86,11 +96,18 @@ final class Scenario {
         return (int) Math.min(Integer.MAX_VALUE, historyBytes() > 0 ? historyBytes() / podBytes : 10L * nodes);
     }
 
-    /** A small workload that runs the same code of the load generator. */
+    double warmUpSeconds() {
+        return warmup != null ? warmup : Math.min(seconds, WARM_UP_SECONDS);
+    }
+
+    /** The same kinds of requests, on a store that is filled in a few seconds. */
     Scenario forWarmUp() {
         Scenario small = new Scenario();
         small.nodes = Math.min(nodes, 1_000);
-        small.seconds = Math.min(2 * seconds, 45);
+        small.pods = Math.min(pods(), WARM_UP_BYTES / Math.max(podBytes, PodValues.DEFAULT_BYTES));
+        small.podBytes = podBytes;
+        small.seconds = warmUpSeconds();
+        small.compactionInterval = Math.min(compactionInterval, small.seconds / 4);
         small.lists = lists;
         small.prevKv = prevKv;
         return small;
@@ -109,6 +126,7 @@ final class Scenario {
         checkArgument(nodes >= 1 && nodes <= 50_000_000, "--nodes must be between 1 and 50000000");
         checkArgument(pods() >= 1 && pods() <= 50_000_000, "the number of pods must be between 1 and 50000000");
         checkArgument(seconds > 0, "--seconds must be positive");
+        checkArgument(warmUpSeconds() >= 0, "--warmup must not be negative");
         checkArgument(podWriters >= 1 && leaseWriters >= 1, "--pod-writers and --lease-writers must be at least 1");
         checkArgument(eventRate >= 0 && eventRate <= 100_000, "--event-rate must be between 0 and 100000");
         checkArgument(getRate >= 0 && getRate <= 100_000, "--get-rate must be between 0 and 100000");

@@ -1,6 +1,8 @@
 package io.kvorum.benchmarks.kubernetes;
 
 import com.google.common.base.Preconditions;
+import io.kvorum.benchmarks.profile.WarmUp;
+import io.kvorum.benchmarks.server.JvmLogs;
 import io.kvorum.benchmarks.server.MeasuredMember;
 import io.kvorum.benchmarks.server.MeasuredServer;
 import io.kvorum.benchmarks.server.ServerCommand;
@@ -8,22 +10,13 @@ import io.kvorum.benchmarks.usage.ProcessUsage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** A single member that the tool starts in an empty directory, and removes afterwards. */
 final class StartedServer implements AutoCloseable {
-
-    private static final Pattern SAFEPOINT = Pattern.compile("Safepoint .*Total: (\\d+) ns");
-
     private static final long COUNT_TIMEOUT_SECONDS = 1_800;
 
     private final Path output;
-    /** Not the output directory: its path may contain spaces, and the launcher splits JVM options at spaces. */
-    private final Path jvmLogs;
-
+    private final JvmLogs jvmLogs;
     private final MeasuredServer server;
     private final MeasuredMember member;
     private StoreClient client;
@@ -31,10 +24,9 @@ final class StartedServer implements AutoCloseable {
     /** @param output the directory for the server's log and its JVM's log */
     StartedServer(ServerCommand command, Path output) throws IOException {
         this.output = output;
-        this.jvmLogs = Files.createTempDirectory("kvorum-jvm-logs-");
-        String logging = "-Xlog:gc,safepoint:file=" + jvmLogs.resolve(command.name() + "-jvm-%p.log") + "::filecount=0";
+        this.jvmLogs = new JvmLogs();
         try {
-            server = command.withJavaOptions(logging).start();
+            server = jvmLogs.enable(command.withJavaOptions(WarmUp.JAVA_OPTION)).start();
         } catch (RuntimeException failure) {
             moveJvmLogs();
             throw failure;
@@ -66,22 +58,12 @@ final class StartedServer implements AutoCloseable {
                 (double) server.diskBytes(),
                 (double) ProcessUsage.residentBytes(pid),
                 (double) ProcessUsage.writtenBytes(pid),
-                ProcessUsage.cpuSeconds(pid));
+                ProcessUsage.cpuSeconds(pid),
+                ProcessUsage.compilerSeconds(pid));
     }
 
-    /** The longest time in which the JVM stopped all threads, in milliseconds; NaN if the server is not Kvorum. */
-    double longestPause() throws IOException {
-        Path log = jvmLogs.resolve(server.name() + "-jvm-" + member.pid() + ".log");
-        if (!Files.exists(log)) {
-            return Double.NaN;
-        }
-        try (Stream<String> lines = Files.lines(log)) {
-            return lines.map(SAFEPOINT::matcher)
-                    .filter(Matcher::find)
-                    .mapToDouble(pause -> Long.parseLong(pause.group(1)) / 1e6)
-                    .max()
-                    .orElse(Double.NaN);
-        }
+    JvmLogs jvmLogs() {
+        return jvmLogs;
     }
 
     /** Kills or stops the member, and returns the seconds from its next start to its first linearizable read. */
@@ -112,11 +94,8 @@ final class StartedServer implements AutoCloseable {
     }
 
     private void moveJvmLogs() throws IOException {
-        try (Stream<Path> logs = Files.list(jvmLogs)) {
-            for (Path log : logs.toList()) {
-                Files.move(log, output.resolve(log.getFileName()), StandardCopyOption.REPLACE_EXISTING);
-            }
+        try (jvmLogs) {
+            jvmLogs.moveTo(output);
         }
-        Files.delete(jvmLogs);
     }
 }

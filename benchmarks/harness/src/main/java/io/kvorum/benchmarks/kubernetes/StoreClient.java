@@ -54,6 +54,11 @@ final class StoreClient implements AutoCloseable {
         return connections.of(CONNECTIONS.indexOf(connection));
     }
 
+    /** Opens all connections, which gRPC would otherwise do at their first calls. */
+    void connect() {
+        CONNECTIONS.forEach(connection -> on(connection).status());
+    }
+
     /** Later calls use the new token. */
     void logIn(String user, String password) {
         token = new BlockingClient(anonymous(Connection.CONTROL), TIMEOUT_SECONDS).logIn(user, password);

@@ -19,5 +19,6 @@ record Target(
         LongFunction<Usage> observer,
         LongSupplier writeBudget) {
     /** The resources that the server has used so far. A value that cannot be observed is NaN. */
-    record Usage(double diskBytes, double residentBytes, double writtenBytes, double cpuSeconds) {}
+    record Usage(
+            double diskBytes, double residentBytes, double writtenBytes, double cpuSeconds, double compilerSeconds) {}
 }

@@ -65,16 +65,17 @@ public final class PodValues {
     }
 
     /**
-     * Returns a version of the value {@link #of(long, int)}. All versions of a value differ in the same few short fields,
+     * Returns a changed copy of a value. All versions with the same seed differ in the same few short fields,
      * because a real update changes only a condition, a timestamp or an address.
      */
-    public static byte[] version(long seed, long version, int bytes) {
-        byte[] value = of(seed, bytes);
+    public static byte[] version(byte[] original, long seed, long version) {
+        byte[] value = original.clone();
         SplittableRandom offsets = new SplittableRandom(seed);
         SplittableRandom contents = new SplittableRandom(Workload.mix(seed) + version);
-        int length = Math.min(CHANGED_FIELD_BYTES, bytes);
+        int length = Math.min(CHANGED_FIELD_BYTES, value.length);
         for (int field = 0; field < CHANGED_FIELDS; field++) {
-            new PodValues(contents.nextLong(), value, offsets.nextInt(bytes - length + 1), length).appendHex(length);
+            new PodValues(contents.nextLong(), value, offsets.nextInt(value.length - length + 1), length)
+                    .appendHex(length);
         }
         return value;
     }

@@ -34,7 +34,7 @@ final class LoadRunTest {
     private final RunResult result = new RunResult("kvorum");
 
     private static Target target(StoreClient client, String prefix, boolean allowsCompaction) {
-        Target.Usage unknown = new Target.Usage(Double.NaN, Double.NaN, Double.NaN, Double.NaN);
+        Target.Usage unknown = new Target.Usage(Double.NaN, Double.NaN, Double.NaN, Double.NaN, Double.NaN);
         return new Target(client, prefix, allowsCompaction, dataBytes -> unknown, () -> Long.MAX_VALUE);
     }
 
@@ -183,7 +183,7 @@ final class LoadRunTest {
         WriteLog log = new WriteLog(0);
         try (StoreClient client = connect()) {
             Population population =
-                    new Population(new ObjectWriter(client, StoreClient.Connection.PODS, pods, log), 50);
+                    new Population(new ObjectWriter(client, StoreClient.Connection.PODS, pods, 50, log), 50);
             population.writeAll(4, () -> true).join();
             Compactor compactor = new Compactor(client, log, false);
             Fault compactAfterEachPage = new Fault("Range") {

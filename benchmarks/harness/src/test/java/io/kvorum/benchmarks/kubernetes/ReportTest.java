@@ -36,7 +36,7 @@ final class ReportTest {
 
     @Test
     void theCostOfCompactionsIsTheShareOfWritesLostOverTheWholeRun() {
-        Target.Usage usage = new Target.Usage(0, 0, 0, 0);
+        Target.Usage usage = new Target.Usage(0, 0, 0, 0, 0);
         Counters start = new Counters(0, 0, 0, 0, 0, 0, new Compactor.Totals(0, 0, 0), usage, 0);
         Counters end = new Counters(10_000_000_000L, 0, 0, 9_000, 0, 450, new Compactor.Totals(1, 2, 1_000), usage, 0);
         RunResult result = new RunResult("kvorum");
@@ -46,6 +46,19 @@ final class ReportTest {
                 .contains("| writes/s outside compactions | 1,000 |")
                 .contains("| write rate lost to compactions, % | 10.0 ")
                 .contains("| the same in seconds of writes | 0.50 ");
+    }
+
+    @Test
+    void cpuTimeIsDividedByTheWritesOfTheUpdatePhase() {
+        Compactor.Totals none = new Compactor.Totals(0, 0, 0);
+        Counters start = new Counters(0, 0, 0, 1_000, 0, 0, none, new Target.Usage(0, 0, 0, 20, 15), 7);
+        Counters end = new Counters(10_000_000_000L, 0, 0, 41_000, 0, 0, none, new Target.Usage(0, 0, 0, 28, 17), 9);
+        RunResult result = new RunResult("kvorum");
+        end.summarize(start, result);
+        assertThat(new Report(List.of(result), false).table())
+                .contains("| CPU time of the server per write, µs | 200 |")
+                .contains("| share of its JIT compilers, % | 25 |")
+                .contains("| CPU time of the load generator per write, µs | 50 |");
     }
 
     @Test

@@ -29,8 +29,10 @@ final class PodValuesTest {
     @Test
     void anUpdateChangesOnlyAFewFields() {
         for (int bytes : new int[] {8, 450, BYTES}) {
-            byte[] before = PodValues.version(7, 100, bytes);
-            byte[] after = PodValues.version(7, 101, bytes);
+            byte[] original = PodValues.of(7, bytes);
+            byte[] before = PodValues.version(original, 7, 100);
+            byte[] after = PodValues.version(original, 7, 101);
+            assertThat(original).isEqualTo(PodValues.of(7, bytes));
             assertThat(IntStream.range(0, bytes)
                             .filter(i -> before[i] != after[i])
                             .count())

@@ -108,6 +108,9 @@ final class Scenario {
         small.podBytes = podBytes;
         small.seconds = warmUpSeconds();
         small.compactionInterval = Math.min(compactionInterval, small.seconds / 4);
+        small.eventRate = eventRate;
+        small.getRate = getRate;
+        small.scanInterval = scanInterval;
         small.lists = lists;
         small.prevKv = prevKv;
         return small;

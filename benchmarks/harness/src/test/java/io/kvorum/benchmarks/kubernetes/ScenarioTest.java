@@ -29,6 +29,9 @@ final class ScenarioTest {
         assertThat(small.pods()).isEqualTo(50);
         assertThat(small.prevKv).isFalse();
         assertThat(small.compactionInterval).isZero();
+        assertThat(warmUp("--event-rate=0").eventRate).isZero();
+        assertThat(warmUp("--get-rate=0").getRate).isZero();
+        assertThat(warmUp("--scan-interval=0").scanInterval).isZero();
         assertThat(warmUp("--warmup=45").seconds).isEqualTo(45);
         assertThat(warmUp("--warmup=0").seconds).isZero();
         assertThatThrownBy(() -> warmUp("--warmup=-1")).hasMessage("--warmup must not be negative");

@@ -54,10 +54,11 @@ final class SlowCompactionTest {
     }
 
     @Test
-    void eachPauseInTheMetricIncludesTheWriteOfItsBatch() {
+    void theStorageIsAtMostOneBatchBehindThePausesInTheMetric() {
         world.run(BATCH_TIME.multipliedBy(2 * BATCHES));
 
-        assertThat(endedPauses).isEqualTo(LongStream.range(0, BATCHES).boxed().toList());
+        assertThat(endedPauses)
+                .isEqualTo(LongStream.rangeClosed(1, BATCHES).boxed().toList());
     }
 
     private final class SlowDeletions implements StorageFactory {

@@ -15,12 +15,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** A compaction on a storage that is slow to delete, as a store larger than the page cache is, behind the server's queue. */
 final class SlowCompactionTest {
     private static final Duration BATCH_TIME = Duration.ofMillis(200);
+    private static final Duration SLEEP_INTERVAL = Duration.ofMillis(10);
     private static final int BATCHES = 40;
     private static final String PAUSES = "etcd_debugging_mvcc_db_compaction_pause_duration_milliseconds";
 
@@ -30,9 +30,8 @@ final class SlowCompactionTest {
     /** For each batch of deletions, the number of pauses that had ended when the storage got it. */
     private final List<Long> endedPauses = new ArrayList<>();
 
-    @BeforeEach
-    void compact() {
-        SlowDeletions storage = new SlowDeletions();
+    private void compact(Duration batchTime) {
+        SlowDeletions storage = new SlowDeletions(batchTime);
         world.beforeStart = node -> node.engine().useStorageStack(storage.stack);
         world.start(new MemberId(1), storage);
         IntStream.rangeClosed(0, BATCHES * 100).forEach(i -> keys.put("old", ""));
@@ -41,28 +40,52 @@ final class SlowCompactionTest {
 
     @Test
     void aPutWaitsForAtMostThreeBatches() {
-        long longest = 0;
-        for (int i = 0; i < 1_000 && endedPauses.size() < BATCHES; i++) {
-            long begun = world.simulation.nanoseconds();
-            keys.put("new", "");
-            longest = Math.max(longest, world.simulation.nanoseconds() - begun);
-            world.run(Duration.ofMillis(20));
-        }
+        compact(BATCH_TIME);
 
-        assertThat(endedPauses).hasSize(BATCHES);
-        assertThat(Duration.ofNanos(longest)).isBetween(Duration.ofMillis(1), BATCH_TIME.multipliedBy(3));
+        assertThat(longestPut()).isBetween(Duration.ofMillis(1), BATCH_TIME.multipliedBy(3));
+    }
+
+    @Test
+    void aPutDoesNotWaitForABatchThatIsWrittenWithinThePause() {
+        compact(SLEEP_INTERVAL.minusMillis(1));
+        Duration duringCompaction = longestPut();
+        world.run(Duration.ofSeconds(1));
+
+        assertThat(duringCompaction).isEqualTo(timeOfPut());
     }
 
     @Test
     void theStorageIsAtMostOneBatchBehindThePausesInTheMetric() {
+        compact(BATCH_TIME);
         world.run(BATCH_TIME.multipliedBy(2 * BATCHES));
 
         assertThat(endedPauses)
                 .isEqualTo(LongStream.rangeClosed(1, BATCHES).boxed().toList());
     }
 
+    private Duration longestPut() {
+        long longest = 0;
+        for (int i = 0; i < 1_000 && endedPauses.size() < BATCHES; i++) {
+            longest = Math.max(longest, timeOfPut().toNanos());
+            world.run(Duration.ofMillis(20));
+        }
+        assertThat(endedPauses).hasSize(BATCHES);
+        return Duration.ofNanos(longest);
+    }
+
+    private Duration timeOfPut() {
+        long begun = world.simulation.nanoseconds();
+        keys.put("new", "");
+        return Duration.ofNanos(world.simulation.nanoseconds() - begun);
+    }
+
     private final class SlowDeletions implements StorageFactory {
+        private final Duration batchTime;
         private StorageStack stack;
+
+        SlowDeletions(Duration batchTime) {
+            this.batchTime = batchTime;
+        }
 
         @Override
         public String name() {
@@ -76,7 +99,7 @@ final class SlowCompactionTest {
                 @Override
                 public void apply(WriteBatch batch) {
                     if (batch.size() >= 100 && batch.value(0) == null) {
-                        world.simulation.blockCurrentLane(BATCH_TIME);
+                        world.simulation.blockCurrentLane(batchTime);
                         endedPauses.add(world.node(1).runtime().metrics().count(PAUSES));
                     }
                     super.apply(batch);

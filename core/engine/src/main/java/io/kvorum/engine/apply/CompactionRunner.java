@@ -143,9 +143,10 @@ final class CompactionRunner {
                 batch, config.compaction().batch(), config.limits().heapBytes()));
         if (batch.size() > 0) {
             meters.inStorage(() -> {
-                backend.apply(batch);
                 // Deletions are small but slow: if they queued up, a later write would wait for all of them.
+                // Waiting only for the earlier batch lets the storage write this one during the pause.
                 awaitStorage.run();
+                backend.apply(batch);
             });
         }
         batch.clear();

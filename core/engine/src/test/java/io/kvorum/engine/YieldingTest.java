@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  *
  * <ol>
  *   <li>No write is rejected that is accepted without the client.
- *   <li>A client that finishes with room to spare if it never yields is not cancelled. Without writers, any room is room to spare.
+ *   <li>A client that finishes with room to spare if it never yields is not cancelled. Without writers, {@link #idleMargin} is enough.
  * </ol>
  *
  * <p>The constants below are the margin between the two, in which either outcome is right.
@@ -45,6 +45,15 @@ final class YieldingTest {
             return 1.0 / 32;
         }
         return scenario.isOn(Disk.SMALL) ? 32.0 / 48 : 32.0 / 384;
+    }
+
+    /** The room for the first writes after a pause: 4 MiB of the disk, and 1/32 of the memory limit. */
+    private static double idleMargin(YieldScenario scenario) {
+        return switch (scenario.limit()) {
+            case QUOTA -> 0;
+            case DISK -> margin(scenario) / 8;
+            case MEMORY -> margin(scenario);
+        };
     }
 
     private record Runs(YieldScenario scenario, Result shipped, Result alone, Result neverYielding) {
@@ -98,7 +107,7 @@ final class YieldingTest {
                         .mapToDouble(Tick::room)
                         .reduce(tick < WARNING_TICKS ? neverYielding.roomBefore() : room, Math::max);
                 boolean idle = scenario.writing() == 0 || tick < ticks(scenario.idle());
-                if (room <= (idle ? 0 : margin(scenario) + (before - room))) {
+                if (room <= (idle ? idleMargin(scenario) : margin(scenario) + (before - room))) {
                     return false;
                 }
             }

@@ -95,20 +95,21 @@ final class YieldRuleTest {
     }
 
     @Test
-    void withoutWritersAClientYieldsOnlyToRejectedWritesOrAWaitingRequest() {
+    void withoutWritersAClientYieldsOnlyWithNextToNoRoomOrToAWaitingRequest() {
         writes = second -> 7;
-        assertThat(secondOfYield(second -> 1, second -> UNKNOWN)).isEmpty();
+        assertThat(secondOfYield(second -> NEGLIGIBLE + 1, second -> UNKNOWN)).isEmpty();
         assertThat(secondOfYield(second -> second == 9 ? 400 : 1_000, second -> UNKNOWN))
                 .isEmpty();
         assertThat(secondOfYield(second -> -1, second -> UNKNOWN)).hasValue(5);
+        assertThat(secondOfYield(second -> NEGLIGIBLE, second -> UNKNOWN)).hasValue(5);
         awaited = true;
-        assertThat(secondOfYield(second -> 1, second -> UNKNOWN)).hasValue(3);
+        assertThat(secondOfYield(second -> NEGLIGIBLE + 1, second -> UNKNOWN)).hasValue(3);
     }
 
     @Test
     void aWriteCountsForFiveSeconds() {
         writes = second -> second < 20 ? 0 : 1;
-        assertThat(secondOfYield(second -> 1, second -> UNKNOWN)).hasValue(20);
+        assertThat(secondOfYield(second -> NEGLIGIBLE + 1, second -> UNKNOWN)).hasValue(20);
         assertThat(secondOfYield(second -> second < 24 ? 1_000 : 400, second -> UNKNOWN))
                 .hasValue(24);
         assertThat(secondOfYield(second -> second < 25 ? 1_000 : 400, second -> UNKNOWN))

@@ -214,6 +214,24 @@ final class SlowClientsTest {
         assertThat(eventCount()).isEqualTo(BACKLOG + 1);
     }
 
+    /** The burst is larger than the room, and over before a removal could free any. */
+    @ParameterizedTest
+    @CsvSource({"DISK, 155", "MEMORY, 162"})
+    void anIdleMemberThatIsAlmostFullMakesRoomForTheNextBurst(Limit tight, int versions) {
+        start(tight, 1);
+        watch(1);
+        IntStream.range(0, versions).forEach(i -> keys.put("k", VALUE));
+        keys.compact(keys.revision());
+        for (int second = 0; second < 10; second++) {
+            world.run(Duration.ofSeconds(1));
+            watcher.read(watcher.elements.size() + 1);
+        }
+        IntStream.range(0, 30).forEach(i -> keys.put("burst", VALUE));
+
+        assertThat(world.node(1).service(NodeHealth.class).alarms()).isEmpty();
+        assertThat(isWatcherCompacted()).isTrue();
+    }
+
     @ParameterizedTest
     @CsvSource({"QUOTA, false", "DISK, true", "MEMORY, true", "NONE, false"})
     void aDownloadYieldsToTheDiskAndToMemory(Limit tight, boolean yields) {

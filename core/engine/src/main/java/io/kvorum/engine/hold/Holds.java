@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
  * Accounts for the old data that the member keeps for single clients, and measures the limits for {@link YieldRule}.
  *
  * <p>A client yields when the last 5 seconds have used as much room as is left. Within 32 MiB of the disk's reserve, or 1/32 of another limit, it
- * gets 5 seconds to finish, or 3 during a physical compaction. Without recent or rejected writes, or such a request, none yields.
+ * gets 5 seconds to finish, or 3 during a physical compaction. Without recent writes or such a request, only the last 4 MiB of the disk count.
  *
  * <p>{@code RemovalGate} checks a {@link HistoryHold} every 100 ms. A {@link SnapshotHold} is checked every 250 ms while a download or an exporter has
  * a snapshot open; with a storage that reports no pinned bytes, none yields. An exporter's snapshot has no cursor open while it calls the exporter,

@@ -51,9 +51,10 @@ final class YieldRule {
             busyUntil = nanos + WINDOW_NANOS;
         }
         knownWrites = writes;
-        boolean rejecting = room.free() + room.allowance() <= 0;
+        // With next to no room, the first writes after a pause would be rejected before the space is released.
+        boolean exhausted = room.free() + room.allowance() <= room.negligible();
         // Room that is small from the start, or that another program takes, is no demand of this member's.
-        return isShort(nanos, room, held, awaited) && (nanos < busyUntil || rejecting || awaited);
+        return isShort(nanos, room, held, awaited) && (nanos < busyUntil || exhausted || awaited);
     }
 
     private boolean isShort(long nanos, Room room, long held, boolean awaited) {

@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntPredicate;
@@ -26,7 +27,11 @@ public final class LaneHolder {
     private final Set<Thread> lanes = ConcurrentHashMap.newKeySet();
     private final Set<Thread> stopped = ConcurrentHashMap.newKeySet();
     private final SplittableRandom random = new SplittableRandom(1);
+    /** The idle lanes that have been given a task. Their threads' states do not show that until they get a processor. */
+    final AtomicInteger waking = new AtomicInteger();
+
     private volatile @Nullable Hold hold;
+    private volatile boolean awaitingStops;
     private int points;
 
     private record Hold(Thread caller, IntPredicate stopsAt) {}
@@ -53,6 +58,13 @@ public final class LaneHolder {
         hold = new Hold(Thread.currentThread(), stopsAt);
     }
 
+    /** Waits until each lane has stopped at a pause point, is idle or is blocked. The stopped lanes stay stopped. */
+    public void awaitStops() {
+        awaitingStops = true;
+        awaitQuiet(3, () -> waking.get() == 0 && noLaneProceeds());
+        awaitingStops = false;
+    }
+
     /** Ends the hold, and waits until the lanes have caught up. Returns how many of them were stopped. */
     public int release() {
         int count = stopped.size();
@@ -63,9 +75,12 @@ public final class LaneHolder {
         return count;
     }
 
-    void beforeTask() {
+    void beforeTask(boolean woken) {
         OF_LANE.set(this);
         lanes.add(Thread.currentThread());
+        if (woken) {
+            waking.decrementAndGet();
+        }
         pause();
     }
 
@@ -94,7 +109,11 @@ public final class LaneHolder {
 
     /** A thread that only waits for a processor counts as running, so a busy machine does not shorten a hold. */
     private boolean isStalled(Thread caller) {
-        return !isRunning(caller) && lanes.stream().noneMatch(lane -> isRunning(lane) && !stopped.contains(lane));
+        return !isRunning(caller) && !awaitingStops && noLaneProceeds();
+    }
+
+    private boolean noLaneProceeds() {
+        return lanes.stream().noneMatch(lane -> isRunning(lane) && !stopped.contains(lane));
     }
 
     private static boolean isRunning(Thread thread) {

@@ -14,6 +14,7 @@ final class ThreadedLane implements Lane {
     private final int capacity;
     private final ThreadedRuntime runtime;
     private final AtomicInteger waiting = new AtomicInteger();
+    private final AtomicInteger unfinished = new AtomicInteger();
     private final ExecutorService executor;
     private volatile Thread thread;
 
@@ -60,14 +61,19 @@ final class ThreadedLane implements Lane {
     }
 
     private boolean execute(Runnable task) {
+        boolean idle = unfinished.getAndIncrement() == 0;
+        if (idle) {
+            runtime.holder.waking.incrementAndGet();
+        }
         try {
             executor.execute(() -> {
                 try {
-                    runtime.holder.beforeTask();
+                    runtime.holder.beforeTask(idle);
                     task.run();
                 } catch (Throwable failure) {
                     runtime.halt("a task on lane " + name + " failed", failure);
                 }
+                unfinished.decrementAndGet();
             });
             return true;
         } catch (RejectedExecutionException closed) {

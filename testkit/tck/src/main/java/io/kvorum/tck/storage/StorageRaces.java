@@ -60,13 +60,14 @@ final class StorageRaces {
                 List.of(new StorageStep.Install(), apply(~seed)),
                 List.of(apply(~seed), new StorageStep.OpenSnapshot(), new StorageStep.OpenCursor(seed), apply(seed)),
                 List.of(apply(~seed), new Defragment(true), new Flush(true)),
-                List.of(apply(~seed), durable ? new StorageStep.Halt() : new Flush(true)));
+                List.of(apply(~seed), durable ? new StorageStep.Halt() : new Flush(true)),
+                List.of(new StorageStep.AwaitLanes(), new StorageStep.Install(), apply(~seed)));
         List<StorageStep> steps = new ArrayList<>(afterWrites());
         int number = Math.abs(seed - 1);
         for (List<StorageStep> operation : operations) {
             // Dead rows give a defragmentation work. The load comes before the hold, because it may need the same lane.
             steps.add(new Apply(1, 200, 200, 60, Target.ALL, seed));
-            if (operation.get(0) instanceof StorageStep.Install) {
+            if (operation.contains(new StorageStep.Install())) {
                 steps.add(new Load(300, 200, Target.ALL, Midway.NOTHING, seed));
             }
             steps.addAll(List.of(

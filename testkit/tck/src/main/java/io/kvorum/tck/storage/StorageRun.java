@@ -128,6 +128,8 @@ final class StorageRun implements AutoCloseable {
                     .forEach(round -> churn.round(round).forEach(this::execute));
         } else if (step instanceof StorageStep.HoldLanes hold) {
             LaneHolder.of(session.runtime()).holdAfter(hold.after());
+        } else if (step instanceof StorageStep.AwaitLanes) {
+            LaneHolder.of(session.runtime()).awaitStops();
         } else if (step instanceof StorageStep.ReleaseLanes) {
             releaseLanes();
         } else if (step instanceof StorageStep.MoveWriter) {

@@ -121,6 +121,9 @@ sealed interface StorageStep extends Step<StorageStep> {
     /** Holds back the storage's lanes during the next steps, after they have passed {@code after} pause points. */
     record HoldLanes(int after) implements StorageStep {}
 
+    /** Otherwise a lane may not have begun its task, or reached the held point, before the next step. */
+    record AwaitLanes() implements StorageStep {}
+
     record ReleaseLanes() implements StorageStep {}
 
     /** Overwrites, deletes and flushes in each round, and may defragment in every eighth, while cursors and snapshots stay open. */

@@ -92,6 +92,24 @@ final class V2DirectoriesTest {
     }
 
     @ParameterizedTest
+    @ValueSource(strings = {"", "&refresh=true"})
+    void anUpdateOfAMissingKeyCountsAsAFailedUpdate(String option) {
+        guard.refused = KeyAccess::isRange;
+        long before = count("updateFail");
+
+        assertThat(status("PUT", "/expired?prevExist=true&ttl=3600" + option)).isEqualTo(404);
+
+        assertThat(count("updateFail")).isEqualTo(before + 1);
+        assertThat(count("compareAndSwapFail")).isZero();
+    }
+
+    private long count(String name) {
+        String counts = Http.send(HttpRequest.newBuilder(URI.create(server.clientEndpoint() + "/v2/stats/store")))
+                .body();
+        return Long.parseLong(counts.replaceAll("(?s).*\"" + name + "\":(\\d+).*", "$1"));
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"GET", "DELETE"})
     void aRecursiveCallNamesItsOwnPathToo(String method) {
         guard.refused = access -> access.key().toStringUtf8().equals("/file");

@@ -4,12 +4,12 @@ import io.kvorum.api.Reply;
 import io.kvorum.api.RequestContext;
 import io.kvorum.api.Sink;
 import io.kvorum.api.v2.KeyAnswer;
-import io.kvorum.api.v2.KeyError;
 import io.kvorum.api.v2.KeysV2;
 import io.kvorum.api.v2.KeysV2.Wait;
 import io.kvorum.api.v2pb.Action;
 import io.kvorum.api.v2pb.KeyWriteRequest;
 import io.kvorum.state.v2.NodeKind;
+import io.kvorum.state.v2.UpdateProbe;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -62,7 +62,7 @@ record InterceptedKeysV2(KeysV2 keys, InterceptorChain chain, Function<String, N
         }
         // The path may exist by the time that the write is applied.
         Consumer<KeyAnswer> onResponse = response -> {
-            if (isRefusal(response, KeyError.NOT_A_FILE)) {
+            if (UpdateProbe.foundDirectory(response)) {
                 write(context, request, true, reply);
             } else {
                 reply.complete(response);
@@ -78,26 +78,14 @@ record InterceptedKeysV2(KeysV2 keys, InterceptorChain chain, Function<String, N
 
     /** Executes an update without a value so that a directory refuses it, and a file is written once. */
     private void updateFile(RequestContext context, KeyWriteRequest update, Reply<KeyAnswer> reply) {
-        if (update.getRefresh()) {
-            keys.write(context, update.toBuilder().setValue("-").build(), reply); // A file ignores this value.
-            return;
-        }
-        KeyWriteRequest failingSwap = update.toBuilder()
-                .setAction(Action.COMPARE_AND_SWAP)
-                .setPreviousIndex(-1)
-                .build();
         Consumer<KeyAnswer> onResponse = response -> {
-            if (isRefusal(response, KeyError.COMPARE_FAILED)) {
+            if (UpdateProbe.foundFile(response)) {
                 keys.write(context, update, reply);
             } else {
                 reply.complete(response);
             }
         };
-        keys.write(context, failingSwap, Reply.of(onResponse, reply::fail));
-    }
-
-    private static boolean isRefusal(KeyAnswer response, KeyError error) {
-        return response instanceof KeyAnswer.Refusal refusal && refusal.error() == error;
+        keys.write(context, UpdateProbe.of(update), Reply.of(onResponse, reply::fail));
     }
 
     private void write(RequestContext context, KeyWriteRequest request, boolean directory, Reply<KeyAnswer> reply) {

@@ -69,7 +69,7 @@ public final class KeysV2Part implements ReplicatedPart {
 
     private KeyAnswer write(KeyWriteRequest request, Turn turn) {
         KeyAnswer answer = changes(turn.wallMilliseconds()).execute(request, turn.batch());
-        counts.add(request.getAction(), answer);
+        UpdateProbe.count(counts, request, answer);
         return answer;
     }
 

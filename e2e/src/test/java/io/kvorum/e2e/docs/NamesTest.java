@@ -40,8 +40,13 @@ final class NamesTest {
 
     private static final Pattern DECLARED = Pattern.compile("\\b(?:class|interface|record|enum|message) ([A-Z]\\w*)");
 
-    private static final List<String> OF_THE_JDK =
-            List.of("Class", "CompletionStage", "IOException", "IllegalArgumentException", "ServiceLoader");
+    private static final List<String> OF_THE_JDK = List.of(
+            "Class",
+            "CompletionStage",
+            "IOException",
+            "IllegalArgumentException",
+            "ServiceLoader",
+            "UndeclaredThrowableException");
 
     @Test
     void everyNamedClassIsInTheCode() {

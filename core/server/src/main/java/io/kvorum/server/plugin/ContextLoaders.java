@@ -1,5 +1,6 @@
 package io.kvorum.server.plugin;
 
+import io.kvorum.formats.log.Throwables;
 import io.kvorum.spi.consensus.EntryReader;
 import io.kvorum.spi.interceptor.Call;
 import io.kvorum.spi.peer.PeerChannel;
@@ -15,12 +16,14 @@ import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
+import java.lang.reflect.UndeclaredThrowableException;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Makes a plug-in's class loader the context class loader while the server's threads run its code, because libraries look up classes,
@@ -138,10 +141,21 @@ public final class ContextLoaders {
                         ? channels.computeIfAbsent(arguments[0], name -> result)
                         : result;
             } catch (InvocationTargetException failure) {
-                throw failure.getCause();
+                throw throwableBy(method, failure.getCause());
             } finally {
                 swap(before);
             }
+        }
+
+        /** A proxy cannot throw an undeclared checked exception, as Kotlin code does. The JDK's own wrapper has no message. */
+        private static Throwable throwableBy(Method method, Throwable failure) {
+            boolean allowed = failure instanceof RuntimeException
+                    || failure instanceof Error
+                    || Stream.of(method.getExceptionTypes()).anyMatch(type -> type.isInstance(failure));
+            return allowed
+                    ? failure
+                    : new UndeclaredThrowableException(
+                            failure, Throwables.printable(failure).toString());
         }
 
         private Object wrap(Class<?> type, Object result) {

@@ -1,6 +1,7 @@
 package io.kvorum.server.plugin;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kvorum.spi.Bytes;
 import io.kvorum.spi.consensus.Consensus;
@@ -12,6 +13,7 @@ import io.kvorum.spi.peer.PeerChannel;
 import io.kvorum.spi.peer.PeerTransport;
 import io.kvorum.spi.storage.RowCursor;
 import io.kvorum.spi.storage.StorageBackend;
+import java.io.IOException;
 import java.lang.ref.Cleaner;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
@@ -100,6 +102,32 @@ final class ContextLoadersTest {
 
         assertThat(seen).hasSize(4).containsOnly(plugin);
         assertThat(Thread.currentThread().getContextClassLoader()).isSameAs(before);
+    }
+
+    /** Kotlin throws checked exceptions without declaring them. Some log lines show only the message of the proxy's wrapper. */
+    @Test
+    void theWrapperOfAnUndeclaredExceptionHasItsText() {
+        IOException full = new IOException("No space left on device");
+        Interceptor interceptor = ContextLoaders.bind(Interceptor.class, call -> throwUndeclared(full), plugin);
+
+        assertThatThrownBy(() -> interceptor.intercept(idle(Call.class)))
+                .hasMessage(full.toString())
+                .cause()
+                .isSameAs(full);
+    }
+
+    @Test
+    void declaredAndUncheckedExceptionsAreNotWrapped() {
+        for (Throwable failure : List.of(new IOException(), new IllegalStateException(), new LinkageError())) {
+            AutoCloseable resource = ContextLoaders.bind(AutoCloseable.class, () -> throwUndeclared(failure), plugin);
+
+            assertThatThrownBy(resource::close).isSameAs(failure);
+        }
+    }
+
+    @SuppressWarnings("unchecked") // the compiler infers RuntimeException
+    private static <T extends Throwable> void throwUndeclared(Throwable failure) throws T {
+        throw (T) failure;
     }
 
     private void assertProceedsOn(Executor thread) throws Exception {

@@ -3,8 +3,10 @@ package io.kvorum.transport.netty;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kvorum.transport.netty.tls.HandshakeThreads;
+import java.lang.management.ManagementFactory;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
@@ -21,6 +23,26 @@ final class ThreadExitTest {
             }
             assertThat(thread.isAlive()).isFalse();
         }
+    }
+
+    @Test
+    void anEventLoopThatClosesItsGroupDoesNotWaitForItself() throws Exception {
+        try (EventLoops loops = new EventLoops(1, false)) {
+            Future<Long> waits = loops.group().submit(() -> {
+                long before = waitsOfThisThread();
+                loops.close();
+                return waitsOfThisThread() - before;
+            });
+
+            assertThat(waits.get(1, TimeUnit.MINUTES)).isZero();
+        }
+    }
+
+    @SuppressWarnings("deprecation") // Java 17 has no threadId()
+    private static long waitsOfThisThread() {
+        return ManagementFactory.getThreadMXBean()
+                .getThreadInfo(Thread.currentThread().getId())
+                .getWaitedCount();
     }
 
     @Test

@@ -75,10 +75,10 @@ public final class PeerEventLoops implements AutoCloseable {
         return epoll ? new EpollServerSocketChannel() : new NioServerSocketChannel();
     }
 
-    /** Ends the threads after the tasks they have; waits up to seven seconds. */
+    /** Ends the threads after the tasks they have; waits up to five seconds, but not for the calling thread. */
     @Override
     public void close() {
-        group.shutdownGracefully(0, 2, TimeUnit.SECONDS).awaitUninterruptibly(5, TimeUnit.SECONDS);
-        threadFactory.join(Duration.ofSeconds(2));
+        var unused = group.shutdownGracefully(0, 2, TimeUnit.SECONDS);
+        threadFactory.join(Duration.ofSeconds(5));
     }
 }

@@ -35,6 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Calls that last longer than their caller's token or permissions. Lease 1 holds the lock or leads, and the others wait. */
 class LongCallsTest {
@@ -198,19 +199,8 @@ class LongCallsTest {
     @Test
     void r362_aLockWhoseLastReadFailsLeavesTheKeyToTheCallThatHasWon() {
         enter(Wait.LOCK, 1, users.as("root"));
-        Optional<String> token = users.as("local").token();
         Deque<Runnable> steps = new ArrayDeque<>();
-        EngineWorld.Answer<?> rejected = enter(Wait.LOCK, 2, new PlainCall() {
-            @Override
-            public Optional<String> token() {
-                return token;
-            }
-
-            @Override
-            public Executor homeExecutor() {
-                return steps::add;
-            }
-        });
+        EngineWorld.Answer<?> rejected = enter(Wait.LOCK, 2, stepwise(steps));
         runSteps(steps);
         EngineWorld.Answer<?> sharing = enterAt(2, Wait.LOCK, 2, users.as("root"));
         revokeLease(1);
@@ -224,6 +214,30 @@ class LongCallsTest {
 
         assertThatThrownBy(rejected::get).hasMessage(ErrorCode.INVALID_AUTH_TOKEN.text());
         assertThat(queue()).containsExactly("a/2");
+    }
+
+    /** Its key would lead for as long as the client renews the lease. Step 2 reads the older keys, and step 4 its own. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3})
+    void r371_aCampaignWhoseReadFailsDeletesItsKey(int stepsBefore) {
+        enter(Wait.CAMPAIGN, 1, users.as("root"));
+        Deque<Runnable> steps = new ArrayDeque<>();
+        EngineWorld.Answer<?> failed = enter(Wait.CAMPAIGN, 2, stepwise(steps));
+        runSteps(steps);
+        revokeLease(1);
+        for (int i = 0; i < stepsBefore; i++) {
+            steps.remove().run();
+            engines.run(SECOND);
+        }
+
+        engines.log.lead(null);
+        steps.remove().run();
+        engines.run(Duration.ofSeconds(10));
+        engines.log.lead(new MemberId(1));
+        runSteps(steps);
+
+        assertThatThrownBy(failed::get).hasMessage(ErrorCode.TIMEOUT.text());
+        assertThat(queue()).isEmpty();
     }
 
     @Test
@@ -315,6 +329,21 @@ class LongCallsTest {
 
     private ImpatientCall impatient() {
         return new ImpatientCall(users.as("local").token());
+    }
+
+    private RequestContext stepwise(Deque<Runnable> steps) {
+        Optional<String> token = users.as("local").token();
+        return new PlainCall() {
+            @Override
+            public Optional<String> token() {
+                return token;
+            }
+
+            @Override
+            public Executor homeExecutor() {
+                return steps::add;
+            }
+        };
     }
 
     private void runSteps(Deque<Runnable> steps) {

@@ -139,7 +139,11 @@ final class Candidate {
     private void awaitOlder() {
         keys.newestBefore(caller, name, place.revision(), next(answer -> {
             RangeResponse found = answer.toMessage();
-            if (found.getKvsCount() == 0) {
+            if (found.getKvsCount() == 0 && proposal.isPresent()) {
+                // A campaign that fails even here deletes its key. A lock makes this read afterwards, as in etcd
+                // (R362).
+                keys.confirm(caller, place, Errors.NOT_LEADER, next(header -> win()));
+            } else if (found.getKvsCount() == 0) {
                 win();
             } else {
                 older = new KeyWatch(call.homeExecutor(), this::changed, this::fail, () -> true);

@@ -42,22 +42,21 @@ public final class ElectionService implements Election {
 
     private void enter(
             RequestContext context, RequestContext known, CampaignRequest request, Reply<CampaignResponse> answer) {
-        Reply<Candidate.Place> won = Reply.of(
-                place -> keys.confirm(known, place, Errors.NOT_LEADER, answer.from(read -> elected(request, place))),
-                answer::fail);
-        new Candidate(keys, context, known, request.getName(), Optional.of(request.getValue()), won)
+        new Candidate(
+                        keys,
+                        context,
+                        known,
+                        request.getName(),
+                        Optional.of(request.getValue()),
+                        answer.from(place -> CampaignResponse.newBuilder()
+                                .setHeader(place.header())
+                                .setLeader(LeaderKey.newBuilder()
+                                        .setName(request.getName())
+                                        .setKey(place.key())
+                                        .setRev(place.revision())
+                                        .setLease(place.lease()))
+                                .build()))
                 .enter(request.getLease());
-    }
-
-    private static CampaignResponse elected(CampaignRequest request, Candidate.Place place) {
-        return CampaignResponse.newBuilder()
-                .setHeader(place.header())
-                .setLeader(LeaderKey.newBuilder()
-                        .setName(request.getName())
-                        .setKey(place.key())
-                        .setRev(place.revision())
-                        .setLease(place.lease()))
-                .build();
     }
 
     @Override

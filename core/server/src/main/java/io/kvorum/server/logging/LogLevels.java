@@ -44,12 +44,14 @@ final class LogLevels {
                 name -> context.getLogger(name).setLevel(general.isGreaterOrEqual(Level.WARN) ? general : Level.WARN));
         ERRORS_ONLY.forEach(name -> context.getLogger(name).setLevel(Level.ERROR));
         overrides.forEach((name, own) -> context.getLogger(name).setLevel(Level.toLevel(own)));
-        enablePlatformLoggers(context);
+        if (context.getLoggerList().stream().anyMatch(Logger::isDebugEnabled)) {
+            enablePlatformLoggers(context);
+        }
     }
 
     /**
-     * java.util.logging, which System.Logger uses too, checks its own levels before it passes a record on. They are never raised,
-     * because a logger may have handlers of its own.
+     * java.util.logging, which System.Logger uses too, checks its own levels before it passes a record on. They are only lowered for debug
+     * messages, because the operator or a plug-in may have set them.
      */
     private static void enablePlatformLoggers(LoggerContext context) {
         Map<java.util.logging.Logger, java.util.logging.Level> levels = new HashMap<>();
@@ -58,7 +60,8 @@ final class LogLevels {
                 .forEach(logger -> {
                     var platform = JULHelper.asJULLogger(logger);
                     var wanted = JULHelper.asJULLevel(logger.getLevel());
-                    levels.put(platform, platform.isLoggable(wanted) ? effectiveLevel(platform) : wanted);
+                    boolean lower = logger.isDebugEnabled() && !platform.isLoggable(wanted);
+                    levels.put(platform, lower ? wanted : effectiveLevel(platform));
                 });
         levels.forEach(java.util.logging.Logger::setLevel);
         PLATFORM_LOGGERS.addAll(levels.keySet());

@@ -142,6 +142,25 @@ final class LogSetupTest {
         assertThat(lines).doesNotContain("its own handler");
     }
 
+    /** An operator may have silenced a library in logging.properties. */
+    @Test
+    void aPlatformLoggerStaysAsQuietAsItWas() throws IOException {
+        Logger configured = Logger.getLogger("io.grpc");
+        configured.setLevel(Level.OFF);
+
+        assertThat(logged("info", () -> configured.warning("silenced"))).doesNotContain("silenced");
+    }
+
+    /** A plug-in may make the root logger more verbose for a handler of its own. */
+    @Test
+    void aPlatformLoggerStillInheritsItsLevel() throws IOException {
+        Logger library = Logger.getLogger("io.grpc");
+
+        logged("info", () -> {});
+
+        assertThat(library.getLevel()).isNull();
+    }
+
     private static void logEverything(String name) {
         org.slf4j.Logger slf4j = LoggerFactory.getLogger(name);
         slf4j.debug("{} slf4j debug", name);

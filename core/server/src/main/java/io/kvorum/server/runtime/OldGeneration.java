@@ -72,7 +72,6 @@ public final class OldGeneration {
         LogFields.at(LoggerFactory.getLogger(OldGeneration.class), Level.INFO)
                 .addKeyValue(
                         "collector", Map.of("Copy", "serial", "PS", "parallel").getOrDefault(name, name))
-                .addKeyValue("max-heap-bytes", Runtime.getRuntime().maxMemory())
                 .log("using garbage collector");
     }
 
@@ -114,7 +113,7 @@ public final class OldGeneration {
         if (shrinking.isDue(load.requests(), 0, heap.totalMemory())) {
             HeapShrinking.collect();
             shrinking.onShrunk(heap.totalMemory());
-        } else if (isMarkingDue(pool.getUsage().getUsed(), heap.maxMemory())) {
+        } else if (isMarkingDue(pool.getUsage().getUsed(), pool.getUsage().getMax())) {
             System.gc();
             onMarked(pool.getUsage().getUsed());
         }

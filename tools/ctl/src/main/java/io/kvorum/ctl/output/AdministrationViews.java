@@ -1,6 +1,5 @@
 package io.kvorum.ctl.output;
 
-import com.google.protobuf.MessageLite;
 import io.kvorum.api.etcdserverpb.AlarmMember;
 import io.kvorum.api.etcdserverpb.AlarmResponse;
 import io.kvorum.api.etcdserverpb.DowngradeResponse;
@@ -16,7 +15,7 @@ public final class AdministrationViews {
 
     /** The active alarms, or those that were disarmed. */
     public static View alarms(AlarmResponse response) {
-        return new View() {
+        return new ResponseView<>(response) {
             @Override
             protected void simple(Output out, boolean hex) {
                 for (AlarmMember alarm : response.getAlarmsList()) {
@@ -50,17 +49,12 @@ public final class AdministrationViews {
                 }
                 return true;
             }
-
-            @Override
-            protected MessageLite message() {
-                return response;
-            }
         };
     }
 
     /** The result of a leadership transfer. */
     public static View leaderMoved(long from, long to, MoveLeaderResponse response) {
-        return new View() {
+        return new ResponseView<>(response) {
             @Override
             protected void simple(Output out, boolean hex) {
                 out.line("Leadership transferred from " + Long.toHexString(from) + " to " + Long.toHexString(to));
@@ -72,17 +66,12 @@ public final class AdministrationViews {
                         .header(response.hasHeader(), response.getHeader())
                         .end('}');
             }
-
-            @Override
-            protected MessageLite message() {
-                return response;
-            }
         };
     }
 
     /** The result of validating, enabling or cancelling a downgrade. */
     public static View downgrade(String action, DowngradeResponse response) {
-        return new View() {
+        return new ResponseView<>(response) {
             @Override
             protected void simple(Output out, boolean hex) {
                 out.line("Downgrade " + action + " success, cluster version " + response.getVersion());
@@ -94,11 +83,6 @@ public final class AdministrationViews {
                         .header(response.hasHeader(), response.getHeader())
                         .text("version", response.getVersion())
                         .end('}');
-            }
-
-            @Override
-            protected MessageLite message() {
-                return response;
             }
         };
     }

@@ -1,7 +1,6 @@
 package io.kvorum.ctl.output;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.MessageLite;
 import io.kvorum.api.authpb.Permission;
 import io.kvorum.api.etcdserverpb.AuthRoleGetResponse;
 import io.kvorum.api.etcdserverpb.AuthRoleListResponse;
@@ -23,7 +22,7 @@ public final class AuthViews {
 
     /** A user's roles. */
     public static View user(String name, AuthUserGetResponse response) {
-        return new View() {
+        return new ResponseView<>(response) {
             @Override
             protected void simple(Output out, boolean hex) {
                 out.line("User: " + name).print("Roles:");
@@ -38,17 +37,12 @@ public final class AuthViews {
                 json.begin('{').header(response.hasHeader(), response.getHeader());
                 json.texts("roles", response.getRolesList()).end('}');
             }
-
-            @Override
-            protected MessageLite message() {
-                return response;
-            }
         };
     }
 
     /** All users. */
     public static View users(AuthUserListResponse response) {
-        return new View() {
+        return new ResponseView<>(response) {
             @Override
             protected void simple(Output out, boolean hex) {
                 for (String user : response.getUsersList()) {
@@ -61,17 +55,12 @@ public final class AuthViews {
                 json.begin('{').header(response.hasHeader(), response.getHeader());
                 json.texts("users", response.getUsersList()).end('}');
             }
-
-            @Override
-            protected MessageLite message() {
-                return response;
-            }
         };
     }
 
     /** All roles. */
     public static View roles(AuthRoleListResponse response) {
-        return new View() {
+        return new ResponseView<>(response) {
             @Override
             protected void simple(Output out, boolean hex) {
                 for (String role : response.getRolesList()) {
@@ -94,17 +83,12 @@ public final class AuthViews {
                 fields.header(response.getHeader()).line("Roles", roles.isEmpty() ? "" : roles.substring(1));
                 return true;
             }
-
-            @Override
-            protected MessageLite message() {
-                return response;
-            }
         };
     }
 
     /** Whether authentication is enabled. */
     public static View status(AuthStatusResponse response) {
-        return new View() {
+        return new ResponseView<>(response) {
             @Override
             protected void simple(Output out, boolean hex) {
                 out.line("Authentication Status: " + response.getEnabled());
@@ -119,11 +103,6 @@ public final class AuthViews {
                         .unsigned("authRevision", response.getAuthRevision())
                         .end('}');
             }
-
-            @Override
-            protected MessageLite message() {
-                return response;
-            }
         };
     }
 
@@ -132,13 +111,12 @@ public final class AuthViews {
         return new RoleView(name, response);
     }
 
-    private static final class RoleView extends View {
+    private static final class RoleView extends ResponseView<AuthRoleGetResponse> {
         private final String name;
-        private final AuthRoleGetResponse response;
 
         RoleView(String name, AuthRoleGetResponse response) {
+            super(response);
             this.name = name;
-            this.response = response;
         }
 
         @Override
@@ -204,11 +182,6 @@ public final class AuthViews {
                         .quoted("RangeEnd", permission.getRangeEnd());
             }
             return true;
-        }
-
-        @Override
-        protected MessageLite message() {
-            return response;
         }
     }
 }

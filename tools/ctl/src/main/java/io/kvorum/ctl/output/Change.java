@@ -5,21 +5,19 @@ import io.kvorum.api.etcdserverpb.ResponseHeader;
 import io.kvorum.cli.Output;
 import io.kvorum.cli.output.Fields;
 import io.kvorum.cli.output.Json;
-import io.kvorum.cli.output.View;
 
 /** The output of a change that returns no data: a confirmation message, or the response header. */
-public class Change extends View {
+public class Change extends ResponseView<MessageLite> {
     private final String sentence;
     private final boolean hasHeader;
     private final ResponseHeader header;
-    private final MessageLite response;
 
     /** Creates the view from the confirmation message and the response. */
     public Change(String sentence, boolean hasHeader, ResponseHeader header, MessageLite response) {
+        super(response);
         this.sentence = sentence;
         this.hasHeader = hasHeader;
         this.header = header;
-        this.response = response;
     }
 
     @Override
@@ -36,10 +34,5 @@ public class Change extends View {
     protected boolean fields(Fields fields) {
         fields.header(header);
         return true;
-    }
-
-    @Override
-    protected MessageLite message() {
-        return response;
     }
 }

@@ -1,6 +1,5 @@
 package io.kvorum.ctl.output;
 
-import com.google.protobuf.MessageLite;
 import io.kvorum.api.etcdserverpb.DeleteRangeResponse;
 import io.kvorum.api.mvccpb.KeyValue;
 import io.kvorum.cli.Output;
@@ -8,11 +7,9 @@ import io.kvorum.cli.output.Fields;
 import io.kvorum.cli.output.Json;
 
 /** The output of {@code del} (T101–T103). */
-public final class DeleteView extends OperationView {
-    private final DeleteRangeResponse response;
-
+public final class DeleteView extends OperationView<DeleteRangeResponse> {
     public DeleteView(DeleteRangeResponse response) {
-        this.response = response;
+        super(response);
     }
 
     @Override
@@ -24,10 +21,6 @@ public final class DeleteView extends OperationView {
     }
 
     @Override
-    protected void json(Json json) {
-        members(json.begin('{'));
-    }
-
     void members(Json json) {
         json.header(response.hasHeader(), response.getHeader())
                 .number("deleted", response.getDeleted())
@@ -42,10 +35,5 @@ public final class DeleteView extends OperationView {
             fields.row("Prev", row);
         }
         return true;
-    }
-
-    @Override
-    protected MessageLite message() {
-        return response;
     }
 }

@@ -19,7 +19,7 @@ public final class MemberViews {
 
     /** All members. */
     public static View list(MemberListResponse response) {
-        return new View() {
+        return new ResponseView<>(response) {
             @Override
             protected void simple(Output out, boolean hex) {
                 for (List<String> row : table().rows()) {
@@ -50,11 +50,6 @@ public final class MemberViews {
             }
 
             @Override
-            protected MessageLite message() {
-                return response;
-            }
-
-            @Override
             protected Table table() {
                 Table table = new Table("ID", "Status", "Name", "Peer Addrs", "Client Addrs", "Is Learner");
                 for (Member member : response.getMembersList()) {
@@ -72,24 +67,19 @@ public final class MemberViews {
     }
 
     /** A member that was added. */
-    public static View added(MemberAddResponse response) {
-        return new MembershipChange(response.getHeader(), response.getMembersList(), response) {
+    public static View added(MemberAddResponse added) {
+        return new MembershipChange(added.getHeader(), added.getMembersList(), added) {
             @Override
             protected void simple(Output out, boolean hex) {
-                Member member = response.getMember();
+                Member member = added.getMember();
                 out.line("Member " + Ids.padded(member.getID()) + " added"
                         + (member.getIsLearner() ? " as learner" : "") + " to cluster "
-                        + Ids.padded(response.getHeader().getClusterId()));
+                        + Ids.padded(added.getHeader().getClusterId()));
             }
 
             @Override
             protected void json(Json json) {
-                members(
-                        json,
-                        response.hasHeader(),
-                        response.getHeader(),
-                        response.getMember(),
-                        response.getMembersList());
+                members(json, added.hasHeader(), added.getHeader(), added.getMember(), added.getMembersList());
             }
         };
     }
@@ -123,25 +113,19 @@ public final class MemberViews {
     }
 
     /** T48: membership changes do not support the fields format. */
-    private abstract static class MembershipChange extends View {
+    private abstract static class MembershipChange extends ResponseView<MessageLite> {
         private final ResponseHeader header;
         private final List<Member> members;
-        private final MessageLite response;
 
         MembershipChange(ResponseHeader header, List<Member> members, MessageLite response) {
+            super(response);
             this.header = header;
             this.members = members;
-            this.response = response;
         }
 
         @Override
         protected void json(Json json) {
             members(json, true, header, null, members);
-        }
-
-        @Override
-        protected MessageLite message() {
-            return response;
         }
     }
 }

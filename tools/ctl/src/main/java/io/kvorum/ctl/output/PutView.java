@@ -1,17 +1,14 @@
 package io.kvorum.ctl.output;
 
-import com.google.protobuf.MessageLite;
 import io.kvorum.api.etcdserverpb.PutResponse;
 import io.kvorum.cli.Output;
 import io.kvorum.cli.output.Fields;
 import io.kvorum.cli.output.Json;
 
 /** The output of {@code put} (T61–T63). */
-public final class PutView extends OperationView {
-    private final PutResponse response;
-
+public final class PutView extends OperationView<PutResponse> {
     public PutView(PutResponse response) {
-        this.response = response;
+        super(response);
     }
 
     @Override
@@ -23,10 +20,6 @@ public final class PutView extends OperationView {
     }
 
     @Override
-    protected void json(Json json) {
-        members(json.begin('{'));
-    }
-
     void members(Json json) {
         json.header(response.hasHeader(), response.getHeader());
         if (response.hasPrevKv()) {
@@ -42,10 +35,5 @@ public final class PutView extends OperationView {
             fields.row("Prev", response.getPrevKv());
         }
         return true;
-    }
-
-    @Override
-    protected MessageLite message() {
-        return response;
     }
 }

@@ -7,8 +7,7 @@ import io.kvorum.cli.output.Fields;
 import io.kvorum.cli.output.Json;
 
 /** The output of {@code get} (T81–T84). */
-public final class RangeView extends OperationView {
-    private final RangeResponse response;
+public final class RangeView extends OperationView<RangeResponse> {
     private final Iterable<KeyValue> rows;
     private final boolean valuesOnly;
 
@@ -21,7 +20,7 @@ public final class RangeView extends OperationView {
 
     /** For a response whose key-values are kept apart from it, because they may not fit in memory. */
     public RangeView(RangeResponse response, Iterable<KeyValue> rows, boolean valuesOnly) {
-        this.response = response;
+        super(response);
         this.rows = rows;
         this.valuesOnly = valuesOnly;
     }
@@ -38,11 +37,6 @@ public final class RangeView extends OperationView {
     }
 
     @Override
-    protected void json(Json json) {
-        members(json.begin('{'));
-    }
-
-    /** Writes the fields into the open object, and closes it. */
     void members(Json json) {
         json.header(response.hasHeader(), response.getHeader())
                 .rows("kvs", rows)

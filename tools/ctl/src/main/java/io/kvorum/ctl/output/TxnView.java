@@ -1,6 +1,5 @@
 package io.kvorum.ctl.output;
 
-import com.google.protobuf.MessageLite;
 import io.kvorum.api.etcdserverpb.ResponseOp;
 import io.kvorum.api.etcdserverpb.TxnResponse;
 import io.kvorum.cli.Output;
@@ -8,11 +7,9 @@ import io.kvorum.cli.output.Fields;
 import io.kvorum.cli.output.Json;
 
 /** The output of {@code txn} (T116–T119). */
-public final class TxnView extends OperationView {
-    private final TxnResponse response;
-
+public final class TxnView extends ResponseView<TxnResponse> {
     public TxnView(TxnResponse response) {
-        this.response = response;
+        super(response);
     }
 
     @Override
@@ -50,7 +47,7 @@ public final class TxnView extends OperationView {
     }
 
     /** The input of {@code txn} cannot express a nested transaction. */
-    private static OperationView view(ResponseOp part) {
+    private static OperationView<?> view(ResponseOp part) {
         if (part.hasResponseRange()) {
             return new RangeView(part.getResponseRange(), false);
         }
@@ -66,10 +63,5 @@ public final class TxnView extends OperationView {
             view(part).fields(fields);
         }
         return true;
-    }
-
-    @Override
-    protected MessageLite message() {
-        return response;
     }
 }

@@ -1,19 +1,15 @@
 package io.kvorum.ctl.output;
 
-import com.google.protobuf.MessageLite;
 import io.kvorum.api.etcdserverpb.WatchResponse;
 import io.kvorum.api.mvccpb.Event;
 import io.kvorum.cli.Output;
 import io.kvorum.cli.output.Fields;
 import io.kvorum.cli.output.Json;
-import io.kvorum.cli.output.View;
 
 /** The events of a watch (T141–T143). */
-public final class WatchView extends View {
-    private final WatchResponse response;
-
+public final class WatchView extends ResponseView<WatchResponse> {
     public WatchView(WatchResponse response) {
-        this.response = response;
+        super(response);
     }
 
     @Override
@@ -64,10 +60,5 @@ public final class WatchView extends View {
             fields.row("", event.getKv());
         }
         return true;
-    }
-
-    @Override
-    protected MessageLite message() {
-        return response;
     }
 }

@@ -16,18 +16,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Endpoints that a command queries individually, each on its own connection (T33). */
-public final class EachEndpoint implements AutoCloseable {
-    private final ConnectionFlags flags;
-    private final List<String> endpoints;
-    private final Printer printer;
-    private final long limit;
-
-    private EachEndpoint(ConnectionFlags flags, List<String> endpoints, Printer printer, long limit) {
-        this.flags = flags;
-        this.endpoints = endpoints;
-        this.printer = printer;
-        this.limit = limit;
-    }
+public record EachEndpoint(ConnectionFlags flags, List<String> endpoints, Printer printer, long limit)
+        implements AutoCloseable {
 
     /** The endpoints that the flags name; with {@code --cluster}, those of all members, from the member list. */
     public static EachEndpoint of(CommandLine line, Invocation invocation) {
@@ -58,14 +48,6 @@ public final class EachEndpoint implements AutoCloseable {
         return urls;
     }
 
-    public List<String> endpoints() {
-        return endpoints;
-    }
-
-    public Printer printer() {
-        return printer;
-    }
-
     /**
      * Sends a request to one endpoint.
      *
@@ -80,10 +62,6 @@ public final class EachEndpoint implements AutoCloseable {
     /** Connects to one endpoint. */
     public Server connect(String endpoint) {
         return flags.connect(List.of(endpoint));
-    }
-
-    public long limit() {
-        return limit;
     }
 
     @Override

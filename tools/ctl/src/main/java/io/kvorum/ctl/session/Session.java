@@ -11,17 +11,12 @@ import io.kvorum.cli.output.View;
 import io.kvorum.ctl.server.Server;
 import io.kvorum.ctl.server.ServerFailure;
 
-/** A running command's connection, and the printer for its responses. */
-public final class Session implements AutoCloseable {
-    private final Server server;
-    private final Printer printer;
-    private final long limit;
-
-    private Session(Server server, Printer printer, long limit) {
-        this.server = server;
-        this.printer = printer;
-        this.limit = limit;
-    }
+/**
+ * A running command's connection, and the printer for its responses.
+ *
+ * @param limit the timeout for short-running commands, in nanoseconds (T30)
+ */
+public record Session(Server server, Printer printer, long limit) implements AutoCloseable {
 
     /**
      * Reads the global flags, including those from the environment, and connects.
@@ -41,19 +36,6 @@ public final class Session implements AutoCloseable {
                 line.isOn("hex"),
                 invocation.out(),
                 () -> invocation.isExact() ? 0 : invocation.process().columns());
-    }
-
-    public Server server() {
-        return server;
-    }
-
-    public Printer printer() {
-        return printer;
-    }
-
-    /** The timeout for short-running commands, in nanoseconds (T30). */
-    public long limit() {
-        return limit;
     }
 
     /** Sends a request with the command timeout. */

@@ -55,19 +55,15 @@ public final class Member implements Action {
         switch (line.command().name()) {
             case "add" -> {
                 add(line, invocation);
-                return;
             }
             case "list" -> {
                 list(line, invocation);
-                return;
             }
             case "promote" -> {
                 promote(line, invocation);
-                return;
             }
             case "remove" -> {
                 remove(line, invocation);
-                return;
             }
             default -> update(line, invocation);
         }

@@ -43,15 +43,12 @@ public final class Lease implements Action {
         switch (line.command().name()) {
             case "grant" -> {
                 grant(line, invocation);
-                return;
             }
             case "revoke" -> {
                 revoke(line, invocation);
-                return;
             }
             case "timetolive" -> {
                 timeToLive(line, invocation);
-                return;
             }
             default -> list(line, invocation);
         }

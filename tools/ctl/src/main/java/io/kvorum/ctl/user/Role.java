@@ -68,21 +68,18 @@ public final class Role implements Action {
             case "list" -> {
                 Failure.require(words.isEmpty(), "role list command requires no arguments");
                 list(line, invocation);
-                return;
             }
             case "grant-permission" -> {
                 Failure.require(
                         words.size() >= 3,
                         "role grant command requires role name, permission type, and key [endkey] as its argument");
                 grant(line, invocation);
-                return;
             }
             case "revoke-permission" -> {
                 Failure.require(
                         words.size() >= 2,
                         "role revoke-permission command requires role name and key [endkey] as its argument");
                 revoke(line, invocation);
-                return;
             }
             default -> {
                 Failure.require(words.size() == 1, "role " + command + " command requires role name as its argument");

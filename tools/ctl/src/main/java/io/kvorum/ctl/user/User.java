@@ -71,33 +71,27 @@ public final class User implements Action {
             case "add" -> {
                 Failure.require(words.size() == 1, "user add" + NAME_NEEDED);
                 add(words.get(0), line, invocation);
-                return;
             }
             case "delete" -> {
                 Failure.require(words.size() == 1, "user delete" + NAME_NEEDED);
                 delete(words.get(0), line, invocation);
-                return;
             }
             case "get" -> {
                 Failure.require(words.size() == 1, "user get" + NAME_NEEDED);
                 get(words.get(0), line, invocation);
-                return;
             }
             case "list" -> {
                 Failure.require(words.isEmpty(), "user list command requires no arguments");
                 list(line, invocation);
-                return;
             }
             case "passwd" -> {
                 Failure.require(words.size() == 1, "user passwd" + NAME_NEEDED);
                 changePassword(words.get(0), line, invocation);
-                return;
             }
             case "grant-role" -> {
                 Failure.require(
                         words.size() == 2, "user grant command requires user name and role name as its argument");
                 grantRole(words.get(0), words.get(1), line, invocation);
-                return;
             }
             default -> {
                 Failure.require(words.size() == 2, "user revoke-role requires user name and role name as its argument");

@@ -41,7 +41,6 @@ final class Keys {
                                 options.text("swap-with-value", ""),
                                 "prevIndex",
                                 index("swap-with-index")));
-                return;
             }
             case "mk" -> {
                 String value = value();
@@ -50,31 +49,24 @@ final class Keys {
                 } else {
                     write("PUT", form("value", value, "ttl", ttl(), "prevExist", "false"));
                 }
-                return;
             }
             case "update" -> {
                 write("PUT", form("value", value(), "ttl", ttl(), "prevExist", "true"));
-                return;
             }
             case "mkdir" -> {
                 directory(form("dir", "true", "ttl", ttl(), "prevExist", "false"));
-                return;
             }
             case "setdir" -> {
                 directory(form("dir", "true", "ttl", ttl()));
-                return;
             }
             case "updatedir" -> {
                 directory(form("dir", "true", "ttl", ttl(), "prevExist", "true"));
-                return;
             }
             case "rm", "rmdir" -> {
                 remove(command.equals("rmdir"));
-                return;
             }
             case "get" -> {
                 get();
-                return;
             }
             default -> list();
         }

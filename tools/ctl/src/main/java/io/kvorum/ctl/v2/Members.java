@@ -59,21 +59,18 @@ final class Members {
         switch (command) {
             case "list" -> {
                 list();
-                return;
             }
             case "add" -> {
                 if (words.size() != 2) {
                     throw plain(NAME_AND_URL);
                 }
                 add(words.get(0), words.get(1));
-                return;
             }
             case "remove" -> {
                 if (words.size() != 1) {
                     throw plain("Provide a single member ID");
                 }
                 remove(words.get(0));
-                return;
             }
             default -> {
                 if (words.size() != 2) {

@@ -60,7 +60,6 @@ final class Users {
                 String user = colon < 0 ? name : name.substring(0, colon);
                 change(USERS, "user", user, ",\"password\":" + JsonText.quote(secret));
                 out.line("User " + user + " created");
-                return;
             }
             case "get" -> {
                 StringBuilder roles = new StringBuilder();
@@ -73,17 +72,14 @@ final class Users {
                     }
                 }
                 out.line("User: " + name).line("Roles: " + roles);
-                return;
             }
             case "remove" -> {
                 http.send("DELETE", USERS + name, "", false);
                 out.line("User " + name + " removed");
-                return;
             }
             case "passwd" -> {
                 change(USERS, "user", name, ",\"password\":" + JsonText.quote(password.apply("New password: ")));
                 out.line("Password updated");
-                return;
             }
             default -> {
                 if (options.text("roles", "").isEmpty()) {
@@ -120,7 +116,6 @@ final class Users {
                 }
                 change(ROLES, "role", name, "");
                 out.line("Role " + name + " created");
-                return;
             }
             case "get" -> {
                 JsonObject permissions =
@@ -129,12 +124,10 @@ final class Users {
                 paths(permissions.get("read"));
                 out.line("KV Write:");
                 paths(permissions.get("write"));
-                return;
             }
             case "remove" -> {
                 http.send("DELETE", ROLES + name, "", false);
                 out.line("Role " + name + " removed");
-                return;
             }
             default -> permit(command, name);
         }

@@ -142,31 +142,24 @@ public final class V2 {
         switch (parts[0]) {
             case "member" -> {
                 new Members(http, invocation.out()).run(parts[1], options.words());
-                return;
             }
             case "cluster-health" -> {
                 new Members(http, invocation.out()).health(options.isOn("forever"), invocation.process());
-                return;
             }
             case "user" -> {
                 users(http, options).user(parts[1]);
-                return;
             }
             case "role" -> {
                 users(http, options).role(parts[1]);
-                return;
             }
             case "auth" -> {
                 users(http, options).auth(parts[1]);
-                return;
             }
             case "watch" -> {
                 new Keys(http, options, format, invocation).watch();
-                return;
             }
             case "exec-watch" -> {
                 new Keys(http, options, format, invocation).execute();
-                return;
             }
             default -> {
                 if (!List.of("simple", "extended", "json").contains(format)) {

@@ -1,6 +1,5 @@
 package io.kvorum.state;
 
-import io.kvorum.spi.Bytes;
 import io.kvorum.spi.storage.Keyspace;
 import io.kvorum.spi.storage.RowSource;
 import io.kvorum.spi.storage.SortedRows;
@@ -9,6 +8,7 @@ import io.kvorum.state.mvcc.CheckpointFiles;
 import io.kvorum.state.part.Replacement;
 import io.kvorum.state.part.ReplicatedPart;
 import io.kvorum.state.schema.EngineRows;
+import io.kvorum.state.schema.FilteredRows;
 import io.kvorum.state.schema.Schema;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -48,31 +48,8 @@ final class OtherState {
 
     /** Rows that are heard here while somebody goes through them. */
     SortedRows hearing(SortedRows rows) {
-        return new SortedRows() {
-            @Override
-            public boolean next() {
-                boolean more = rows.next();
-                if (more) {
-                    byKeyspace.get(rows.keyspace()).add(rows.keyspace(), rows.key(), rows.value());
-                }
-                return more;
-            }
-
-            @Override
-            public Keyspace keyspace() {
-                return rows.keyspace();
-            }
-
-            @Override
-            public Bytes key() {
-                return rows.key();
-            }
-
-            @Override
-            public Bytes value() {
-                return rows.value();
-            }
-        };
+        return FilteredRows.observed(
+                rows, row -> byKeyspace.get(row.keyspace()).add(row.keyspace(), row.key(), row.value()));
     }
 
     /**

@@ -20,12 +20,10 @@ import io.kvorum.server.offline.MemberFiles.FirstState;
 import io.kvorum.server.offline.MemberFiles.KeptMember;
 import io.kvorum.server.runtime.OpenResources;
 import io.kvorum.server.runtime.ThreadedNodeRuntime;
-import io.kvorum.spi.Bytes;
 import io.kvorum.spi.ComponentException;
 import io.kvorum.spi.consensus.Bootstrap;
 import io.kvorum.spi.consensus.Consensus;
 import io.kvorum.spi.consensus.Membership;
-import io.kvorum.spi.storage.Keyspace;
 import io.kvorum.spi.storage.LoadedRows;
 import io.kvorum.spi.storage.SortedRows;
 import io.kvorum.spi.storage.StorageBackend;
@@ -35,6 +33,7 @@ import io.kvorum.spi.storage.WriteBatch;
 import io.kvorum.spi.volume.VolumeFullException;
 import io.kvorum.state.origin.RestoredOrigin;
 import io.kvorum.state.schema.EngineRows;
+import io.kvorum.state.schema.FilteredRows;
 import io.kvorum.state.schema.MarkedStorage;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -137,27 +136,8 @@ public final class Restoration {
     }
 
     /** Rows that end with an exception when nobody wants them any more. */
-    private record WantedRows(SortedRows rows, UnfinishedMember member) implements SortedRows {
-        @Override
-        public boolean next() {
-            requireWanted(member);
-            return rows.next();
-        }
-
-        @Override
-        public Keyspace keyspace() {
-            return rows.keyspace();
-        }
-
-        @Override
-        public Bytes key() {
-            return rows.key();
-        }
-
-        @Override
-        public Bytes value() {
-            return rows.value();
-        }
+    private static SortedRows whileWanted(SortedRows rows, UnfinishedMember member) {
+        return FilteredRows.observed(rows, row -> requireWanted(member));
     }
 
     /** Lets Ctrl-C stop a long replay. */
@@ -177,12 +157,12 @@ public final class Restoration {
 
         @Override
         public LoadedRows load(SortedRows rows) {
-            return super.load(new WantedRows(rows, member));
+            return super.load(whileWanted(rows, member));
         }
 
         @Override
         public void replaceAll(SortedRows rows) {
-            super.replaceAll(new WantedRows(rows, member));
+            super.replaceAll(whileWanted(rows, member));
         }
     }
 
@@ -240,7 +220,7 @@ public final class Restoration {
             if (!storage.limits().durable()) {
                 throw new ComponentException("the storage is not durable; choose another one with --storage");
             }
-            new MarkedStorage(storage, EngineRows.ALL).replaceAll(new WantedRows(state.rows(founders), member));
+            new MarkedStorage(storage, EngineRows.ALL).replaceAll(whileWanted(state.rows(founders), member));
             state.complete(new InterruptibleStorage(storage, member), founders);
             requireWanted(member);
             storage.flush().toCompletableFuture().join();

@@ -16,6 +16,7 @@ import io.kvorum.spi.storage.StorageImages;
 import io.kvorum.spi.storage.StorageSnapshot;
 import io.kvorum.spi.storage.StorageStats;
 import io.kvorum.spi.storage.WriteBatch;
+import io.kvorum.state.schema.FilteredRows;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -90,12 +91,12 @@ public final class TimedStorage extends StorageDecorator {
 
     @Override
     public LoadedRows load(SortedRows rows) {
-        return new TimedLoad(meters.load.timer().call(() -> backend.load(new CountedRows(rows, meters.load))), meters);
+        return new TimedLoad(meters.load.timer().call(() -> backend.load(counted(rows, meters.load))), meters);
     }
 
     @Override
     public void replaceAll(SortedRows rows) {
-        meters.replaceAll.timer().run(() -> backend.replaceAll(new CountedRows(rows, meters.replaceAll)));
+        meters.replaceAll.timer().run(() -> backend.replaceAll(counted(rows, meters.replaceAll)));
     }
 
     @Override
@@ -146,29 +147,9 @@ public final class TimedStorage extends StorageDecorator {
         }
     }
 
-    private record CountedRows(SortedRows rows, DataMeter meter) implements SortedRows {
-        @Override
-        public boolean next() {
-            boolean found = rows.next();
-            if (found) {
-                meter.count(1, rows.key().length() + (long) rows.value().length());
-            }
-            return found;
-        }
-
-        @Override
-        public Keyspace keyspace() {
-            return rows.keyspace();
-        }
-
-        @Override
-        public Bytes key() {
-            return rows.key();
-        }
-
-        @Override
-        public Bytes value() {
-            return rows.value();
-        }
+    private static SortedRows counted(SortedRows rows, DataMeter meter) {
+        return FilteredRows.observed(
+                rows,
+                row -> meter.count(1, row.key().length() + (long) row.value().length()));
     }
 }

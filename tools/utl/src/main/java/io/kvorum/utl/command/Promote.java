@@ -77,7 +77,7 @@ public final class Promote implements Action {
             MemberIdentity member;
             try (StorageSnapshot rows = standby.storage().snapshot();
                     Progress progress = new Progress(invocation)) {
-                SortedRows all = new Restore.CountedRows(
+                SortedRows all = Restore.withProgress(
                         new AllRows(rows, EngineRows.keyspaces()), rows.approximateBytes(), progress);
                 member = files.found(made.settings(), new PromotedState(all, bump));
             }

@@ -8,14 +8,14 @@ import io.kvorum.cli.help.Versions;
 import io.kvorum.cli.process.Progress;
 import io.kvorum.server.offline.MemberIdentity;
 import io.kvorum.server.offline.SnapshotFile;
-import io.kvorum.spi.Bytes;
 import io.kvorum.spi.ComponentException;
-import io.kvorum.spi.storage.Keyspace;
 import io.kvorum.spi.storage.SortedRows;
 import io.kvorum.state.backup.RestoredState;
 import io.kvorum.state.etcdfile.EtcdImage;
+import io.kvorum.state.schema.FilteredRows;
 import io.kvorum.utl.member.DataPaths;
 import java.io.IOException;
+import java.util.concurrent.atomic.AtomicLong;
 
 /** {@code snapshot restore}: creates a new cluster's member from a snapshot (T362, T374 to T385). */
 final class Restore implements Action {
@@ -35,7 +35,7 @@ final class Restore implements Action {
             EtcdImage image = new EtcdImage(file);
             MemberIdentity member = Work.memberFiles(line, invocation).found(destination.settings(), founders -> {
                 RestoredState state = new RestoredState(image, founders, bump, Versions.ETCD);
-                return new CountedRows(state.rows(), image.bytes(), progress);
+                return withProgress(state.rows(), image.bytes(), progress);
             });
             if (!invocation.isExact()) {
                 progress.close();
@@ -50,43 +50,12 @@ final class Restore implements Action {
     }
 
     /** Reports progress in bytes as the rows are read. Not thread-safe. */
-    static final class CountedRows implements SortedRows {
-        private final SortedRows rows;
-        private final long totalBytes;
-        private final Progress progress;
-        private long bytesRead;
-
-        CountedRows(SortedRows rows, long totalBytes, Progress progress) {
-            this.rows = rows;
-            this.totalBytes = totalBytes;
-            this.progress = progress;
-        }
-
-        @Override
-        public boolean next() {
-            boolean more = rows.next();
-            if (more) {
-                bytesRead = Math.min(
-                        totalBytes,
-                        bytesRead + rows.key().length() + rows.value().length());
-                progress.show(bytesRead, totalBytes);
-            }
-            return more;
-        }
-
-        @Override
-        public Keyspace keyspace() {
-            return rows.keyspace();
-        }
-
-        @Override
-        public Bytes key() {
-            return rows.key();
-        }
-
-        @Override
-        public Bytes value() {
-            return rows.value();
-        }
+    static SortedRows withProgress(SortedRows rows, long totalBytes, Progress progress) {
+        AtomicLong bytesRead = new AtomicLong();
+        return FilteredRows.observed(rows, row -> {
+            long bytes =
+                    bytesRead.addAndGet((long) row.key().length() + row.value().length());
+            progress.show(Math.min(totalBytes, bytes), totalBytes);
+        });
     }
 }

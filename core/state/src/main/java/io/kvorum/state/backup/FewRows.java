@@ -1,10 +1,7 @@
 package io.kvorum.state.backup;
 
 import io.kvorum.spi.Bytes;
-import io.kvorum.spi.storage.RowCursor;
 import io.kvorum.state.etcdfile.Bucket;
-import java.util.Iterator;
-import java.util.Map;
 import java.util.TreeMap;
 
 /** The rows of a small bucket, gathered in memory. One thread. */
@@ -21,36 +18,6 @@ final class FewRows {
     }
 
     Bucket bucket(String name) {
-        return new Bucket(name, () -> new Walk(rows.entrySet().iterator()));
-    }
-
-    private static final class Walk implements RowCursor {
-        private final Iterator<Map.Entry<Bytes, Bytes>> rest;
-        private Map.Entry<Bytes, Bytes> row;
-
-        Walk(Iterator<Map.Entry<Bytes, Bytes>> rest) {
-            this.rest = rest;
-        }
-
-        @Override
-        public boolean next() {
-            row = rest.hasNext() ? rest.next() : null;
-            return row != null;
-        }
-
-        @Override
-        public Bytes key() {
-            return row.getKey();
-        }
-
-        @Override
-        public Bytes value() {
-            return row.getValue();
-        }
-
-        @Override
-        public void close() {
-            // Nothing is held but memory.
-        }
+        return new Bucket(name, () -> new EntryCursor(rows.entrySet().iterator()));
     }
 }

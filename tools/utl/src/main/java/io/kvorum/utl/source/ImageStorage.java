@@ -11,10 +11,10 @@ import io.kvorum.spi.storage.StorageLimits;
 import io.kvorum.spi.storage.StorageSnapshot;
 import io.kvorum.spi.storage.StorageStats;
 import io.kvorum.spi.storage.WriteBatch;
+import io.kvorum.state.backup.EntryCursor;
 import io.kvorum.state.backup.RestoredState;
 import io.kvorum.state.schema.EngineRows;
 import java.util.HashMap;
-import java.util.Iterator;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
@@ -57,7 +57,11 @@ final class ImageStorage implements StorageBackend {
             return new History(rows.rows(), range, limit);
         }
         TreeMap<Bytes, Bytes> all = smallKeyspaces.getOrDefault(keyspace, new TreeMap<>());
-        return new Walk((descending ? all.descendingMap() : all).entrySet().iterator(), range, limit);
+        return new EntryCursor((descending ? all.descendingMap() : all)
+                .entrySet().stream()
+                        .filter(row -> range.contains(row.getKey()))
+                        .limit(Math.max(0, limit))
+                        .iterator());
     }
 
     @Override
@@ -156,45 +160,6 @@ final class ImageStorage implements StorageBackend {
         @Override
         public Bytes value() {
             return all.value();
-        }
-
-        @Override
-        public void close() {}
-    }
-
-    /** A cursor over a range of an in-memory keyspace. */
-    private static final class Walk implements RowCursor {
-        private final Iterator<Map.Entry<Bytes, Bytes>> rest;
-        private final KeyRange range;
-        private int left;
-        private Map.Entry<Bytes, Bytes> row = Map.entry(Bytes.EMPTY, Bytes.EMPTY);
-
-        Walk(Iterator<Map.Entry<Bytes, Bytes>> rest, KeyRange range, int limit) {
-            this.rest = rest;
-            this.range = range;
-            this.left = limit;
-        }
-
-        @Override
-        public boolean next() {
-            while (left > 0 && rest.hasNext()) {
-                row = rest.next();
-                if (range.contains(row.getKey())) {
-                    left--;
-                    return true;
-                }
-            }
-            return false;
-        }
-
-        @Override
-        public Bytes key() {
-            return row.getKey();
-        }
-
-        @Override
-        public Bytes value() {
-            return row.getValue();
         }
 
         @Override

@@ -3,11 +3,11 @@ package io.kvorum.utl;
 import io.kvorum.cli.Invocation;
 import io.kvorum.cli.NoProcess;
 import io.kvorum.cli.Output;
-import io.kvorum.spi.Bytes;
 import io.kvorum.spi.storage.RowCursor;
 import io.kvorum.spi.volume.Volume;
 import io.kvorum.spi.volume.VolumeOutputStream;
 import io.kvorum.spi.volume.Volumes;
+import io.kvorum.state.backup.EntryCursor;
 import io.kvorum.state.etcdfile.Bucket;
 import io.kvorum.state.etcdfile.EtcdFile;
 import java.io.IOException;
@@ -16,8 +16,10 @@ import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 
 /**
  * Runs common commands once, so that the JVM can cache the classes they load and later starts are fast. The commands use temporary files
@@ -62,36 +64,14 @@ public final class Rehearsal {
     }
 
     private static void writeSnapshot(Path file) throws IOException {
-        List<Bucket> empty = List.of(new Bucket("key", NoRows::new), new Bucket("meta", NoRows::new));
+        Supplier<RowCursor> noRows = () -> new EntryCursor(Collections.emptyIterator());
+        List<Bucket> empty = List.of(new Bucket("key", noRows), new Bucket("meta", noRows));
         try (EtcdFile image = new EtcdFile(empty);
                 VolumeOutputStream target = VolumeOutputStream.create(Volume.local(), file)) {
-            boolean isMeasured = false;
-            while (!isMeasured) {
-                isMeasured = !image.measure(1);
-            }
+            image.measureAll();
             for (ByteBuffer pages = image.next(); pages != null; pages = image.next()) {
                 target.write(pages);
             }
         }
-    }
-
-    private static final class NoRows implements RowCursor {
-        @Override
-        public boolean next() {
-            return false;
-        }
-
-        @Override
-        public Bytes key() {
-            return Bytes.EMPTY;
-        }
-
-        @Override
-        public Bytes value() {
-            return Bytes.EMPTY;
-        }
-
-        @Override
-        public void close() {}
     }
 }

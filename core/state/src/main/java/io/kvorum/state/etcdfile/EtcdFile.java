@@ -48,6 +48,14 @@ public final class EtcdFile implements AutoCloseable {
         return false;
     }
 
+    /** Goes through all rows at once to learn the length of the file; before {@link #next}. */
+    public void measureAll() {
+        boolean more = true;
+        while (more) {
+            more = measure(Integer.MAX_VALUE);
+        }
+    }
+
     /** Length of the image in bytes, once it is measured. */
     public long bytes() {
         return pageCount * PageSequence.PAGE_BYTES;

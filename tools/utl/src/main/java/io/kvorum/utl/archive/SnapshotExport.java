@@ -35,10 +35,7 @@ final class SnapshotExport {
                     frozen.finishedCompactRevision());
             MessageDigest digest = SnapshotFormat.digest();
             try (EtcdFile image = new EtcdFile(EtcdBuckets.of(bumped, Versions.STORAGE))) {
-                boolean isMeasured = false;
-                while (!isMeasured) {
-                    isMeasured = !image.measure(Integer.MAX_VALUE);
-                }
+                image.measureAll();
                 for (ByteBuffer pages = image.next(); pages != null; pages = image.next()) {
                     digest.update(pages.duplicate());
                     out.write(pages);

@@ -34,7 +34,6 @@ final class EtcdTarget {
     /** The version keys, by which a release rejects data that a later one wrote. */
     private static final Set<Bytes> VERSION_KEYS = Set.of(Bytes.utf8("storageVersion"), Bytes.utf8("clusterVersion"));
 
-    private static final int ROWS_AT_ONCE = 10_000;
     private static final long LOG_FILE_BYTES = 64_000_000;
     private static final long TERM = 1;
 
@@ -80,10 +79,7 @@ final class EtcdTarget {
         try (EtcdFile file = new EtcdFile(buckets);
                 VolumeOutputStream out = VolumeOutputStream.create(
                         Volume.local(), member.resolve("snap").resolve("db"))) {
-            boolean isMeasured = false;
-            while (!isMeasured) {
-                isMeasured = !file.measure(ROWS_AT_ONCE);
-            }
+            file.measureAll();
             for (ByteBuffer page = file.next(); page != null; page = file.next()) {
                 out.write(page);
             }

@@ -19,7 +19,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The data directory of a stopped member. */
 final class MemberSource implements Source {
-    private static final int ROWS_AT_ONCE = 10_000;
 
     private final StoppedMember member;
     private final boolean withUncommitted;
@@ -110,10 +109,7 @@ final class MemberSource implements Source {
     @Override
     public long bytes() {
         try (EtcdFile file = new EtcdFile(buckets())) {
-            boolean isMeasured = false;
-            while (!isMeasured) {
-                isMeasured = !file.measure(ROWS_AT_ONCE);
-            }
+            file.measureAll();
             return file.bytes();
         }
     }

@@ -79,18 +79,6 @@ public final class Selection {
         return (matches < 0 ? count : matches) > limit;
     }
 
-    /** The pairs from one position, inclusive, to another, exclusive. */
-    public Selection slice(int from, int to) {
-        if (from == 0 && to == size) {
-            return this;
-        }
-        Selection slice = new Selection(revision, changesSeen, to - from, leavesMax);
-        for (int i = from; i < to; i++) {
-            slice.add(mains[i], subs[i], leaves[i], slots[i]);
-        }
-        return slice;
-    }
-
     public int subRevision(int index) {
         return subs[index];
     }

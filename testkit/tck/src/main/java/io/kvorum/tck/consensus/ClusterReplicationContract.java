@@ -17,7 +17,6 @@ import io.kvorum.tck.cluster.DurableMachine;
 import io.kvorum.tck.sim.SimulatedCrash;
 import io.kvorum.tck.sim.disk.CrashLoss;
 import io.kvorum.tck.sim.disk.DiskObserver;
-import io.kvorum.tck.sim.disk.DiskStep;
 import io.kvorum.tck.sim.network.SimulatedNetwork;
 import java.time.Duration;
 import java.util.List;
@@ -349,7 +348,7 @@ abstract class ClusterReplicationContract {
         cluster.found(3);
         ClusterMember away = leaveOneFarBehind(150);
         long last = away.disk().steps() + step;
-        away.disk().observe(new CrashAt(away, last, beforeStep, loss));
+        away.disk().observe(new CrashAt(last, beforeStep, () -> away.crash(loss)));
         try {
             away.restart();
         } catch (SimulatedCrash atStart) {
@@ -370,27 +369,6 @@ abstract class ClusterReplicationContract {
                 "for the next command to be applied or to fail");
         cluster.awaitAgreement();
         noRuleWasBroken();
-    }
-
-    private record CrashAt(ClusterMember member, long number, boolean before, CrashLoss loss) implements DiskObserver {
-        @Override
-        public void before(DiskStep step) {
-            if (before && step.number() == number) {
-                crash();
-            }
-        }
-
-        @Override
-        public void after(DiskStep step) {
-            if (!before && step.number() == number) {
-                crash();
-            }
-        }
-
-        private void crash() {
-            member.crash(loss);
-            throw new SimulatedCrash("at step " + number);
-        }
     }
 
     /** Lets a follower miss so many commands, and the others release the log behind them. */

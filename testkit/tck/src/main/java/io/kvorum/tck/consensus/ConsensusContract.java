@@ -12,7 +12,6 @@ import io.kvorum.tck.sim.SimulatedCrash;
 import io.kvorum.tck.sim.Simulation;
 import io.kvorum.tck.sim.disk.CrashLoss;
 import io.kvorum.tck.sim.disk.DiskObserver;
-import io.kvorum.tck.sim.disk.DiskStep;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -67,7 +66,7 @@ public abstract class ConsensusContract extends SingleVoterContract {
      */
     private long runAndCrashAt(long step, boolean before) {
         SimulatedMember member = newMember(seed() + step);
-        member.disk().observe(new CrashAt(member, step, before));
+        member.disk().observe(new CrashAt(step, before, () -> member.crash(CrashLoss.RANDOM)));
         List<CommittedEntry> applied = new ArrayList<>();
         try {
             member.startNew();
@@ -114,36 +113,5 @@ public abstract class ConsensusContract extends SingleVoterContract {
         member.onPromise(() -> {});
         member.restart(AppliedState.NONE);
         assertThat(member.machine().standing().membership()).isEqualTo(SingleMember.ALONE);
-    }
-
-    private static final class CrashAt implements DiskObserver {
-        private final SimulatedMember member;
-        private final long number;
-        private final boolean before;
-
-        CrashAt(SimulatedMember member, long number, boolean before) {
-            this.member = member;
-            this.number = number;
-            this.before = before;
-        }
-
-        @Override
-        public void before(DiskStep step) {
-            if (before && step.number() == number) {
-                crash();
-            }
-        }
-
-        @Override
-        public void after(DiskStep step) {
-            if (!before && step.number() == number) {
-                crash();
-            }
-        }
-
-        private void crash() {
-            member.crash(CrashLoss.RANDOM);
-            throw new SimulatedCrash("at step " + number);
-        }
     }
 }

@@ -126,12 +126,7 @@ final class SimulatedPeerChannel implements PeerChannel {
     }
 
     private void answerLater(SimulatedPeerTransport target, Runnable completion) {
-        target.network()
-                .carry(
-                        target.memberId(),
-                        transport,
-                        name + "/answer",
-                        () -> transport.lane().offer(completion));
+        target.runAt(transport, name + "/answer", completion);
     }
 
     private static Bytes concatenate(Bytes head, Bytes... shared) {

@@ -124,6 +124,11 @@ final class SimulatedPeerTransport implements PeerTransport {
         return lane;
     }
 
+    /** Carries a task over a stream of the network, and offers it to the target's lane. */
+    void runAt(SimulatedPeerTransport target, String stream, Runnable task) {
+        network.carry(memberId(), target, stream, () -> target.lane().offer(task));
+    }
+
     boolean alive() {
         boolean usable = started || context.listenUrls().isEmpty(); // PEER-16
         return usable && !closed && !(runtime instanceof SimulatedRuntime node && !node.alive());

@@ -110,20 +110,10 @@ final class SimulatedSnapshotStream {
     }
 
     private void toReceiver(Runnable task) {
-        sender.network()
-                .carry(
-                        sender.memberId(),
-                        receiver,
-                        channel + "/snapshot",
-                        () -> receiver.lane().offer(task));
+        sender.runAt(receiver, channel + "/snapshot", task);
     }
 
     private void toSender(Runnable task) {
-        receiver.network()
-                .carry(
-                        receiver.memberId(),
-                        sender,
-                        channel + "/snapshot",
-                        () -> sender.lane().offer(task));
+        receiver.runAt(sender, channel + "/snapshot", task);
     }
 }

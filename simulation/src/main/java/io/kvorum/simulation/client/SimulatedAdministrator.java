@@ -20,13 +20,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.random.RandomGenerator;
 
 /**
  * Makes the first users and switches them on, if they are to count in this run; then changes users, roles and passwords at
  * random, and switches users off and on again.
  */
-public final class SimulatedAdministrator {
+public final class SimulatedAdministrator extends SimulatedVisitor {
     private static final int START_MILLISECONDS_MAX = 4_000;
     private static final int FOUNDING_PAUSE_MILLISECONDS_MAX = 20;
     private static final int PAUSE_MILLISECONDS_MAX = 500;
@@ -42,19 +41,15 @@ public final class SimulatedAdministrator {
     private static final List<Permission.Type> TYPES =
             List.of(Permission.Type.READ, Permission.Type.WRITE, Permission.Type.READWRITE);
 
-    private final Simulation simulation;
-    private final Fleet fleet;
     private final FirstUsers users;
     private final boolean switches;
     private final Consumer<String> trace;
-    private final RandomGenerator random;
     private final List<Message> foundation;
     private int founded;
     private long patientUntil;
     private long changes;
     private long switchings;
     private boolean on;
-    private boolean stopped;
 
     /**
      * Makes one.
@@ -64,38 +59,23 @@ public final class SimulatedAdministrator {
      */
     public SimulatedAdministrator(
             Simulation simulation, Fleet fleet, FirstUsers users, boolean switches, Consumer<String> trace) {
-        this.simulation = simulation;
-        this.fleet = fleet;
+        super(simulation, fleet, "administrator", switches ? PAUSE_MILLISECONDS_MAX : QUIET_PAUSE_MILLISECONDS_MAX);
         this.users = users;
         this.switches = switches;
         this.trace = trace;
-        this.random = simulation.random("administrator");
         this.foundation = users.foundation();
     }
 
     /** Begins after a while in which nobody has a name. */
+    @Override
     public void start() {
-        simulation.after(Duration.ofMillis(random.nextInt(START_MILLISECONDS_MAX)), this::goOn);
+        simulation.after(Duration.ofMillis(random.nextInt(START_MILLISECONDS_MAX)), this::visitLater);
     }
 
-    private void goOn() {
-        int pause = !switches
-                ? QUIET_PAUSE_MILLISECONDS_MAX
-                : isFounded() ? PAUSE_MILLISECONDS_MAX : FOUNDING_PAUSE_MILLISECONDS_MAX;
-        simulation.after(Duration.ofMillis(1 + random.nextInt(pause)), () -> {
-            if (stopped) {
-                return;
-            }
-            SimulatedNode node = fleet.nodes().get(random.nextInt(fleet.nodes().size()));
-            if (node.isServing()) {
-                act(node);
-            }
-            goOn();
-        });
-    }
-
-    public void stop() {
-        stopped = true;
+    @Override
+    Duration pause() {
+        boolean founding = switches && !isFounded();
+        return founding ? Duration.ofMillis(1 + random.nextInt(FOUNDING_PAUSE_MILLISECONDS_MAX)) : super.pause();
     }
 
     /** Some of what was done may be lost. */
@@ -117,7 +97,8 @@ public final class SimulatedAdministrator {
         return founded == foundation.size();
     }
 
-    private void act(SimulatedNode node) {
+    @Override
+    void visit(SimulatedNode node) {
         if (!switches || isFounded()) {
             ask(node, change());
             return;

@@ -9,38 +9,25 @@ import io.kvorum.simulation.node.Fleet;
 import io.kvorum.simulation.node.SimulatedNode;
 import io.kvorum.tck.sim.Simulation;
 import java.time.Duration;
-import java.util.random.RandomGenerator;
 
 /** Compacts the history from time to time, up to somewhere not long ago. */
-public final class SimulatedCompactor {
+public final class SimulatedCompactor extends SimulatedVisitor {
     private static final int KEPT_MAX = 50;
+    private static final int PAUSE_MILLISECONDS_MAX = 4_000;
+    private static final Duration EXTRA_PAUSE = Duration.ofMillis(499);
 
-    private final Simulation simulation;
-    private final Fleet fleet;
     private final SimulatedUser root;
-    private final RandomGenerator random;
     private long compactions;
     private int slowdown = 1;
-    private boolean stopped;
 
     public SimulatedCompactor(Simulation simulation, Fleet fleet, SimulatedUser root) {
-        this.simulation = simulation;
-        this.fleet = fleet;
+        super(simulation, fleet, "compactor", PAUSE_MILLISECONDS_MAX);
         this.root = root;
-        this.random = simulation.random("compactor");
     }
 
-    public void start() {
-        simulation.after(Duration.ofMillis(500 + random.nextInt(4_000)).multipliedBy(slowdown), () -> {
-            if (stopped) {
-                return;
-            }
-            SimulatedNode node = fleet.nodes().get(random.nextInt(fleet.nodes().size()));
-            if (node.isServing()) {
-                compact(node);
-            }
-            start();
-        });
+    @Override
+    Duration pause() {
+        return super.pause().plus(EXTRA_PAUSE).multipliedBy(slowdown);
     }
 
     /** Multiplies the pauses. */
@@ -48,16 +35,13 @@ public final class SimulatedCompactor {
         slowdown = factor;
     }
 
-    public void stop() {
-        stopped = true;
-    }
-
     /** Number of compactions that were acknowledged. */
     public long compactions() {
         return compactions;
     }
 
-    private void compact(SimulatedNode node) {
+    @Override
+    void visit(SimulatedNode node) {
         RangeRequest look = RangeRequest.newBuilder()
                 .setKey(ByteString.copyFromUtf8("key-0"))
                 .setSerializable(true)

@@ -26,7 +26,16 @@ abstract class SimulatedVisitor {
     abstract void visit(SimulatedNode node);
 
     public void start() {
-        simulation.after(Duration.ofMillis(1 + random.nextInt(pauseMillisecondsMax)), () -> {
+        visitLater();
+    }
+
+    /** Draws the time until the next visit. */
+    Duration pause() {
+        return Duration.ofMillis(1 + random.nextInt(pauseMillisecondsMax));
+    }
+
+    final void visitLater() {
+        simulation.after(pause(), () -> {
             if (stopped) {
                 return;
             }
@@ -34,7 +43,7 @@ abstract class SimulatedVisitor {
             if (node.isServing()) {
                 visit(node);
             }
-            start();
+            visitLater();
         });
     }
 

@@ -1,10 +1,11 @@
 package io.kvorum.simulation.node;
 
+import io.kvorum.spi.volume.Volume;
+import io.kvorum.spi.volume.Volumes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -30,7 +31,7 @@ final class RealFolder {
                 crashes++;
                 copy(previous, files());
                 close();
-                delete(previous);
+                Volumes.deleteRecursively(Volume.local(), previous);
             }
             close();
             T instance = open.apply(Files.createDirectories(files()));
@@ -45,7 +46,7 @@ final class RealFolder {
     void discard() {
         close();
         try {
-            delete(folder);
+            Volumes.deleteRecursively(Volume.local(), folder);
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
         }
@@ -64,17 +65,6 @@ final class RealFolder {
         try (Stream<Path> files = Files.walk(from)) {
             for (Path file : files.toList()) {
                 Files.copy(file, to.resolve(from.relativize(file).toString()));
-            }
-        }
-    }
-
-    private static void delete(Path directory) throws IOException {
-        if (!Files.exists(directory)) {
-            return;
-        }
-        try (Stream<Path> files = Files.walk(directory)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
             }
         }
     }

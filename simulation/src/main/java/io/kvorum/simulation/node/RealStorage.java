@@ -31,11 +31,6 @@ final class RealStorage extends ConfiguredStorage {
     }
 
     @Override
-    public List<ConfigKey<?>> configKeys() {
-        return List.of();
-    }
-
-    @Override
     public StorageBackend create(Config none, StorageContext context) {
         return folder.open(
                 files -> super.create(

@@ -7,6 +7,7 @@ import com.sun.management.OperatingSystemMXBean;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -43,6 +44,7 @@ final class LauncherTest {
         home = directory.toRealPath().resolve("with space");
         Files.copy(LAUNCHER, Files.createDirectories(home.resolve("bin")).resolve("kvorum"));
         Files.copy(LAUNCHER.resolveSibling("shared.sh"), home.resolve("bin/shared.sh"));
+        Files.copy(LAUNCHER.resolveSibling("collector.sh"), home.resolve("bin/collector.sh"));
         options =
                 Files.copy(OPTIONS, Files.createDirectory(home.resolve("conf")).resolve("jvm.options"));
     }
@@ -86,6 +88,9 @@ final class LauncherTest {
         "-Xmx1g -XX:+HeapDumpOnOutOfMemoryError -XX:+PrintGC -XX:ErrorFile=NewGC.log -Dname=-Xms1g, G1",
         "-Xmx1000m, Serial",
         "-XX:MaxRAM=1g, Serial",
+        "-XX:MaxRAM=1280m -XX:MaxRAMPercentage=80, Serial",
+        "-mx256m, Serial",
+        "-Xmx1g -XX:MarkSweepDeadRatio=1, Serial",
         "-XX:MaxRAMPercentage=99.9, Serial",
         "-Xmx1g -XX:ActiveProcessorCount=1, Serial",
         "-Xmx1g -XX:+UseSerialGC, Serial",
@@ -132,6 +137,8 @@ final class LauncherTest {
     @CsvSource({
         "(?m)^#G1:.*, '', -XX:+UseSerialGC",
         "UseSerialGC, UseParallelGC, -XX:+UseParallelGC",
+        "\\z, -XX:+UseSerialGC, -XX:+UseSerialGC",
+        "-Xms20m, '', -XX:+UseSerialGC",
         "MaxNewSize=48m, MaxNewSize=64m, -XX:+UseSerialGC",
         "-XX:MaxRAMPercentage=50, -Xmx512m, -XX:+UseSerialGC",
         "G1HeapRegionSize=4m, MaxNewSize=256m, -XX:MaxNewSize=268435456",
@@ -155,6 +162,29 @@ final class LauncherTest {
                 StandardOpenOption.APPEND);
 
         assertThat(launch(0, TWO_CORES + heap)).contains("-XX:+Use" + collector + "GC");
+    }
+
+    /** With large values, a follower ran out of heap under G1 when it received a snapshot. */
+    @Test
+    void theMemoryStorageKeepsTheSerialCollector() throws Exception {
+        String room = TWO_CORES + "-Xmx1g";
+        Path settings = Files.writeString(directory.resolve("my settings.yml"), "# storage: memory\nwal: memory\n");
+        assertThat(launch(0, room, "--config-file", settings.toString())).contains("-XX:+UseG1GC");
+
+        Files.writeString(settings, "storage: 'memory'\r\n");
+        assertThat(launch(0, room, "--config-file", settings.toString())).contains("-XX:+UseSerialGC");
+        assertThat(launch(0, room, "--config-file=" + settings)).contains("-XX:+UseSerialGC");
+        assertThat(launch(0, room, "--storage", "memory")).contains("-XX:+UseSerialGC");
+        variables.put("KVORUM_STORAGE", "memory");
+        assertThat(launch(0, room)).contains("-XX:+UseSerialGC");
+    }
+
+    @Test
+    void anOptionThatIsNotInUtf8IsPassedOn() throws Exception {
+        Files.writeString(
+                options, "-Dplace=donn\u00e9es\n-Dlast=1\n", StandardCharsets.ISO_8859_1, StandardOpenOption.APPEND);
+
+        assertThat(launch(0, TWO_CORES + "-Xmx1g")).contains("-XX:+UseG1GC", "place = donn", "last = 1");
     }
 
     @Test

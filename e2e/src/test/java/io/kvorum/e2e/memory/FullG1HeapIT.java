@@ -1,7 +1,6 @@
 package io.kvorum.e2e.memory;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import io.kvorum.api.etcdserverpb.DeleteRangeRequest;
@@ -18,23 +17,25 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The smallest heap that gets G1, at its limits for the state and for clients. */
+/** The smallest heap that gets G1, with a full row cache and at its limit for clients. */
 @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 final class FullG1HeapIT {
     /** Of all sizes that a member accepts by default, this one wastes the most: a region has room for almost three. */
     private static final ByteString VALUE = ByteString.copyFrom(new byte[1_400_000]);
 
+    private static final int KEYS = 200;
+
     @Test
     void largeValuesAndStalledReadersDoNotExhaustTheHeap(@TempDir Path directory) throws Exception {
-        try (ServerProcess server = ServerProcess.in(directory, "--storage=memory", "--wal=memory")
+        try (ServerProcess server = ServerProcess.in(directory)
                         .variable("KVORUM_JAVA_OPTS", PackagedServer.javaOptions("-Xmx1g"))
                         .start();
                 GrpcClient client = new GrpcClient(server.endpoint());
                 RawHttp2 stalled = new RawHttp2(server.endpoint(), 0)) {
             Await.until(server::log, () -> server.log().contains("collector=G1"));
-            assertThatThrownBy(() -> fill(client)).hasMessageContaining("--state-memory-bytes");
+            fill(client);
 
-            for (int i = 0; i < 200; i++) {
+            for (int i = 0; i < KEYS; i++) {
                 RangeRequest read = RangeRequest.newBuilder()
                         .setKey(GrpcClient.bytes("k" + i))
                         .build();
@@ -47,13 +48,13 @@ final class FullG1HeapIT {
                     .setKey(GrpcClient.bytes("k"))
                     .setRangeEnd(GrpcClient.bytes("l"))
                     .build();
-            assertThat(client.kv().deleteRange(all).getDeleted()).isGreaterThan(200);
+            assertThat(client.kv().deleteRange(all).getDeleted()).isEqualTo(KEYS);
             assertThat(server.log()).doesNotContain("OutOfMemory");
         }
     }
 
     private static void fill(GrpcClient client) {
-        for (int i = 0; i < 1_000; i++) {
+        for (int i = 0; i < KEYS; i++) {
             client.kv()
                     .put(PutRequest.newBuilder()
                             .setKey(GrpcClient.bytes("k" + i))

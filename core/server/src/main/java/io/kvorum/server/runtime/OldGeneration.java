@@ -112,7 +112,8 @@ public final class OldGeneration {
         // A marking does not pause the member, so neither the size of the state nor its shrinking is a reason to wait.
         if (shrinking.isDue(load.requests(), 0, heap.totalMemory())) {
             HeapShrinking.collect();
-            shrinking.onShrunk(heap.totalMemory());
+            // The young generation takes a few regions again, however light the load is.
+            shrinking.onShrunk(heap.totalMemory() + GROWTH_BYTES_MIN);
         } else if (isMarkingDue(pool.getUsage().getUsed(), pool.getUsage().getMax())) {
             System.gc();
             onMarked(pool.getUsage().getUsed());

@@ -173,6 +173,7 @@ public final class Engine {
                 core.memory,
                 core.progress,
                 core.proposals,
+                core.space,
                 peerServices,
                 applier.snapshots(),
                 applier.hashes(),

@@ -18,6 +18,7 @@ import io.kvorum.api.etcdserverpb.WatchRequest;
 import io.kvorum.engine.config.EngineConfig;
 import io.kvorum.engine.config.Limits;
 import io.kvorum.engine.export.ExportSettings;
+import io.kvorum.engine.hold.Holds.Holder;
 import io.kvorum.memory.MemoryPlugin;
 import io.kvorum.spi.MemberId;
 import io.kvorum.spi.export.ExportSnapshot;
@@ -29,6 +30,7 @@ import java.io.OutputStream;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -233,6 +235,46 @@ final class SlowClientsTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"WATCHER, 1", "WATCHER, 2", "DOWNLOAD, 1", "EXPORTER, 1"})
+    void aBurstAfterAPauseWaitsForTheDiskThatASlowClientHolds(Holder holder, int member) {
+        holdWhileIdle(holder, member);
+        IntStream.range(0, 13).forEach(i -> keys.put("burst", VALUE.repeat(9)));
+
+        assertThat(world.node(member).service(NodeHealth.class).alarms()).isEmpty();
+        assertThat(releases(holder, member)).isOne();
+    }
+
+    @Test
+    void writesWaitWithinEtcdctlsTimeoutAndUpTo32MibForSpaceThatDoesNotComeBack() {
+        holdWhileIdle(Holder.WATCHER, 2);
+        List<? extends EngineWorld.Answer<?>> puts = putOnFullDisk(400);
+
+        assertThat(puts.subList(0, 300)).noneMatch(EngineWorld.Answer::isOver);
+        assertThat(puts.subList(340, 400)).allMatch(EngineWorld.Answer::isOver);
+        assertThat(keys.delete("k").getDeleted()).isOne();
+        world.run(Duration.ofMillis(4_500));
+        assertThat(puts)
+                .allSatisfy(put -> assertThatThrownBy(put::get).hasMessageContaining("database space exceeded"));
+    }
+
+    @Test
+    void aShutdownEndsTheWaitForSpace() {
+        holdWhileIdle(Holder.WATCHER, 1);
+        List<? extends EngineWorld.Answer<?>> puts = putOnFullDisk(1);
+        assertThat(puts).noneMatch(EngineWorld.Answer::isOver);
+        world.node(1).engine().close();
+
+        assertThat(puts).allMatch(EngineWorld.Answer::isOver);
+    }
+
+    @Test
+    void withoutASlowClientAFullDiskRejectsWritesAtOnce() {
+        start(Limit.DISK, 2);
+
+        assertThat(putOnFullDisk(1)).allMatch(EngineWorld.Answer::isOver);
+    }
+
+    @ParameterizedTest
     @CsvSource({"QUOTA, false", "DISK, true", "MEMORY, true", "NONE, false"})
     void aDownloadYieldsToTheDiskAndToMemory(Limit tight, boolean yields) {
         start(tight, 1);
@@ -406,6 +448,43 @@ final class SlowClientsTest {
                 }
             }
         }
+    }
+
+    /** Leaves a client with 10 MB of old data, and the disk with about 6 MB of room. */
+    private void holdWhileIdle(Holder holder, int member) {
+        start(Limit.DISK, member);
+        if (holder == Holder.WATCHER) {
+            watch(member);
+        }
+        IntStream.range(0, 100).forEach(i -> keys.put("k", VALUE));
+        if (holder == Holder.DOWNLOAD) {
+            download();
+        } else if (holder == Holder.EXPORTER) {
+            exporter.session().requestSnapshot();
+        }
+        world.run(Duration.ofSeconds(6));
+        keys.compact(keys.revision());
+        for (int second = 0; second < 8; second++) {
+            watcher.read(watcher.elements.size() + 1);
+            world.run(Duration.ofSeconds(1));
+        }
+        assertThat(releases(holder, member)).isZero();
+    }
+
+    private long releases(Holder holder, int member) {
+        String label = holder.name().toLowerCase(Locale.ROOT);
+        return world.node(member).runtime().metrics().count("kvorum_holds_released_total", "holder", label);
+    }
+
+    private List<? extends EngineWorld.Answer<?>> putOnFullDisk(int count) {
+        diskBytes = 0;
+        world.run(Duration.ofMillis(300));
+        List<? extends EngineWorld.Answer<?>> puts = IntStream.range(0, count)
+                .mapToObj(i ->
+                        world.begin(keys.kv()::put, KeyCalls.putting("k", VALUE).build(), EngineWorld.CALLER))
+                .toList();
+        world.simulation.settle();
+        return puts;
     }
 
     private void putSlowly(String key) {

@@ -9,6 +9,7 @@ import io.kvorum.api.error.StatusCode;
 import io.kvorum.api.etcdserverpb.AlarmMember;
 import io.kvorum.api.etcdserverpb.AlarmRequest;
 import io.kvorum.api.etcdserverpb.AlarmType;
+import io.kvorum.engine.component.Component;
 import io.kvorum.engine.config.EngineConfig;
 import io.kvorum.engine.config.Limits;
 import io.kvorum.spi.runtime.Lane;
@@ -20,6 +21,8 @@ import io.kvorum.state.command.Operation;
 import io.kvorum.state.command.Operations;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -36,7 +39,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Who is refused hears of it when the alarm is active, so that whoever then asks for the member's health learns why.
  */
-public final class SpaceCheck {
+public final class SpaceCheck implements Component {
     private static final Duration SAMPLE_INTERVAL = Duration.ofMillis(250);
 
     /** More than the default log needs for its next segment, so that on a shared disk the log still takes deletions. */
@@ -54,6 +57,9 @@ public final class SpaceCheck {
     private final BooleanSupplier isSoleVoter;
     private final LongSupplier removedRevision;
     private final SpaceAlarmLog alarmLog = new SpaceAlarmLog();
+    private final ConcurrentLinkedQueue<Runnable> delayed = new ConcurrentLinkedQueue<>();
+    private final AtomicLong delayedBytes = new AtomicLong();
+    private volatile long releaseDeadline = Long.MIN_VALUE;
     private Runnable beforeMeasuring = () -> {};
     private volatile long usable = Long.MAX_VALUE;
     private volatile long sampled;
@@ -127,6 +133,11 @@ public final class SpaceCheck {
         delayedRemoval = revision;
     }
 
+    /** If the disk runs out now, writes that fit into half of the reserve wait for a slow client's space, within etcdctl's timeout. Any thread. */
+    public void expectRelease() {
+        releaseDeadline = runtime.clock().nanoseconds() + Duration.ofSeconds(4).toNanos();
+    }
+
     /** Begins to look at the size on the apply lane, which is also the one that writes. */
     public void start(Lane applyLane) {
         sample(applyLane);
@@ -189,35 +200,44 @@ public final class SpaceCheck {
     }
 
     /**
-     * Whether a request of this cost fits; if not it is refused. Any thread. One that may have been carried out already passes: to
-     * refuse it would say that it was not.
+     * Runs {@code admitted}, now or later, if a request of this cost fits; if not it is refused. Any thread. One that may have been
+     * carried out already passes: to refuse it would say that it was not.
      */
-    public boolean admits(RequestContext context, long cost, Reply<?> reply) {
-        if (context.retryId().isEmpty() && isExceededBy(cost)) {
-            refuse(context, reply::fail);
-            return false;
-        }
-        return cost == 0 || !lacksDiskSpace() || admitsOnFullDisk(context, reply);
-    }
-
-    private boolean admitsOnFullDisk(RequestContext context, Reply<?> reply) {
+    public void admit(RequestContext context, long cost, Reply<?> reply, Runnable admitted) {
         boolean mayBeDone = context.retryId().isPresent();
-        if (!isSoleVoter.getAsBoolean()) {
+        if (!mayBeDone && isExceededBy(cost)) {
+            refuse(context, reply::fail);
+        } else if (cost == 0 || !lacksDiskSpace()) {
+            admitted.run();
+        } else if (runtime.clock().nanoseconds() < releaseDeadline
+                && delayedBytes.addAndGet(cost) <= DISK_RESERVE_BYTES / 2) {
+            delayed.add(() -> context.homeExecutor().execute(() -> admit(context, cost, reply, admitted)));
+            if (releaseDeadline == Long.MIN_VALUE) {
+                retryDelayed();
+            }
+        } else if (!isSoleVoter.getAsBoolean()) {
+            String text = "the disk of this member is nearly full";
             reply.fail(
                     mayBeDone
-                            ? KvorumException.withText(
-                                    StatusCode.UNAVAILABLE,
-                                    "the disk of this member is nearly full",
-                                    Retry.UNKNOWN_OUTCOME)
+                            ? KvorumException.withText(StatusCode.UNAVAILABLE, text, Retry.UNKNOWN_OUTCOME)
                             : new KvorumException(ErrorCode.NO_SPACE));
-            return false;
-        }
-        if (mayBeDone) {
+        } else if (mayBeDone) {
             warn(context);
+            admitted.run();
         } else {
             refuse(context, reply::fail);
         }
-        return mayBeDone;
+    }
+
+    private void retryDelayed() {
+        delayedBytes.set(0);
+        List.copyOf(delayed).stream().filter(delayed::remove).forEach(Runnable::run);
+    }
+
+    @Override
+    public void close() {
+        releaseDeadline = Long.MIN_VALUE;
+        retryDelayed();
     }
 
     /** Whether a request of this cost does not fit any more; one that costs nothing always fits. Any thread. */
@@ -266,6 +286,7 @@ public final class SpaceCheck {
 
     private void sample(Lane lane) {
         measure();
+        retryDelayed();
         alarmLog.update(activeAlarms.get());
         runtime.schedule(lane, SAMPLE_INTERVAL, () -> sample(lane));
     }

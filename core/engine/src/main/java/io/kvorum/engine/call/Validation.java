@@ -7,9 +7,10 @@ import io.kvorum.engine.admission.SpaceCheck;
 public record Validation(SpaceCheck space) implements Filter {
     @Override
     public <Q extends MessageLite, A> void apply(Invocation<Q, A> call) {
-        if (space.admits(call.context(), call.route.cost.applyAsLong(call.request()), call.reply())
-                && Refusals.passes(() -> call.route.validation.accept(call.request()), call.reply())) {
-            call.proceed();
-        }
+        space.admit(call.context(), call.route.cost.applyAsLong(call.request()), call.reply(), () -> {
+            if (Refusals.passes(() -> call.route.validation.accept(call.request()), call.reply())) {
+                call.proceed();
+            }
+        });
     }
 }

@@ -127,6 +127,9 @@ public final class Holds {
     /** Gives a client's rule the next measurement, and returns why the client must yield; empty if it need not. */
     Optional<String> shortage(Resource resource, YieldRule rule, long heldBytes, boolean awaited) {
         Room room = room(resource);
+        if (resource == Resource.DISK && heldBytes >= room.negligible() && room.free() >= 0) {
+            space.expectRelease();
+        }
         return rule.mustYield(runtime.clock().nanoseconds(), room, space.writes(), heldBytes, awaited)
                 ? Optional.of(resource.describe(room.free()))
                 : Optional.empty();

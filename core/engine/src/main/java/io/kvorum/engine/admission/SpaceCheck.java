@@ -100,6 +100,11 @@ public final class SpaceCheck implements Component {
                         "kvorum_storage_lacks_space",
                         "1 while writes are rejected because the storage's disk is nearly full.",
                         () -> lacksDiskSpace() ? 1 : 0);
+        runtime.metrics()
+                .gauge(
+                        "kvorum_writes_awaiting_space",
+                        "Writes that wait for a slow client to release the disk.",
+                        delayed::size);
         this.sampled = backend.stats().inUse();
     }
 

@@ -1,14 +1,8 @@
 # Decides whether a member gets G1; see conf/jvm.options. The build copies this file into the server's launcher.
 
-# Prints the JVM's options without quotes, one per line, in the order in which the JVM reads them.
-all_options() (
-  set -f
-  printf '%s\n' $JAVA_TOOL_OPTIONS $JDK_JAVA_OPTIONS "$_kv_options" $KVORUM_JAVA_OPTS $_JAVA_OPTIONS | tr -d "\"'"
-)
-
 # Succeeds if the options for the collector and its generations are those of the release. A further file of options could have any.
 is_untuned() {
-  [ "$(all_options | awk '
+  [ "$(printf '%s\n' "$_kv_all" | awk '
     /^-XX:[+-]?(Print|HeapDump)/ { next }
     /^(@|-m[sx]|-Xm([ns]|axf|inf)|-XX:(Flags|VMOptionsFile)=)/ ||
     /^-XX:[^=]*(GC|G1|New|Old|Surviv|[Tt]enur|Generation|Occupancy|MarkSweep|HeapFree|ShrinkHeap|NeverAct)/ ||
@@ -18,8 +12,13 @@ is_untuned() {
 
 # Takes the member's arguments. The memory storage may fill two thirds of the heap, and G1 wastes up to half of that on large values.
 uses_memory_storage() {
-  printf '%s ' "$@" "-storage=$KVORUM_STORAGE" "-storage=$ETCD_STORAGE" | grep -q -e '-storage[= ]memory ' && return
-  _kv_settings=$(printf '%s\n' "$@" | sed -n '/^--*config-file$/{n;p;}; s/^--*config-file=//p' | tail -n 1)
+  case "$* -storage=$KVORUM_STORAGE -storage=$ETCD_STORAGE " in *-storage[=\ ]memory\ *) return 0 ;; esac
+  _kv_settings= _kv_previous=
+  for _kv_option; do
+    case $_kv_previous in -config-file | --config-file) _kv_settings=$_kv_option ;; esac
+    case $_kv_option in -config-file=* | --config-file=*) _kv_settings=${_kv_option#*=} ;; esac
+    _kv_previous=$_kv_option
+  done
   for _kv_settings in "$_kv_settings" "$KVORUM_CONFIG_FILE" "$ETCD_CONFIG_FILE" "$_kv_home/conf/defaults.yml"; do
     # A pipe can be read only once.
     case $_kv_settings in /dev/stdin | /dev/fd/*) continue ;; esac
@@ -31,14 +30,16 @@ uses_memory_storage() {
 # Asks a JVM for its cores, memory and heap, which also shows that it accepts G1's options. Some JVMs miss a container's memory limit.
 # G1 needs more address space than the serial collector, and loses compressed pointers at a slightly smaller heap.
 has_room_for_g1() (
-  _kv_limit=$(memory_limits | sort -n | sed 's/ .*//; q')
+  _kv_limit=$(memory_limits | sort -n)
+  _kv_limit=${_kv_limit%% *}
   [ "$(ulimit -v)" = unlimited ] && [ "${_kv_limit:-$((1536 << 20))}" -ge $((1536 << 20)) ] || exit 1
-  _kv_sizes=$(all_options | grep -E '^-(Xmx|XX:(MaxHeapSize|MaxRAM|ErgoHeap|ActiveProcessor|.UseContainer))')
+  _kv_sizes=$(printf '%s\n' "$_kv_all" | grep -E '^-(Xmx|XX:(MaxHeapSize|MaxRAM|ErgoHeap|ActiveProcessor|.UseContainer))')
   unset JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS
-  set -f
   IFS='
 '
-  "$_kv_java" -Xms20m $_kv_sizes $_kv_g1 -Xint -XX:-UsePerfData -XX:+PrintCommandLineFlags -Xlog:disable -Xlog:gc+init::none -version |
+  # The JDK's class archive does not match without compact strings, so the JVM exits once it has set up its heap, in a third of the time.
+  "$_kv_java" -Xms20m $_kv_sizes $_kv_g1 -Xshare:on -XX:-CompactStrings -XX:-UsePerfData \
+    -XX:+PrintCommandLineFlags -Xlog:disable -Xlog:gc+init::none -version |
     awk -v limit="$_kv_limit" '
       function mebibytes(size) { return size ~ /G$/ ? size * 1024 : size ~ /M$/ ? size + 0 : size / 1048576 }
       function restrict(size) { if (size > 0 && (!memory || size < memory)) memory = size }
@@ -54,6 +55,9 @@ has_room_for_g1() (
 # Takes the member's arguments, and prints G1's options if the member is to have them.
 g1_options() (
   export LC_ALL=C
+  set -f
+  # In the order in which the JVM reads them.
+  _kv_all=$(printf '%s\n' $JAVA_TOOL_OPTIONS $JDK_JAVA_OPTIONS "$_kv_options" $KVORUM_JAVA_OPTS $_JAVA_OPTIONS | tr -d "\"'")
   _kv_g1=$(read_options '/^#G1:/!d; s/^#G1:[[:space:]]*//;')
   # Java 27 has renamed this option.
   [ "${_kv_version:-0}" -lt 27 ] || _kv_g1=$(printf '%s\n' "$_kv_g1" | sed 's/:InitiatingHeapOccupancyPercent=/:G1IHOP=/')

@@ -31,8 +31,14 @@ is_several() {
 memory_limits() {
   sed -n 's|^0::|/sys/fs/cgroup|p; s|^[0-9]*:memory:|/sys/fs/cgroup/memory|p' /proc/self/cgroup | while IFS= read -r _kv_group; do
     while [ "$_kv_group" != /sys/fs ]; do
-      _kv_limit=$(cat "$_kv_group/memory.max" "$_kv_group/memory.limit_in_bytes" | grep -Ex '[0-9]{1,18}') &&
-        printf '%s %s\n' "$_kv_limit" "$_kv_group"
+      _kv_limit=
+      for _kv_name in max limit_in_bytes; do
+        [ ! -r "$_kv_group/memory.$_kv_name" ] || read -r _kv_limit <"$_kv_group/memory.$_kv_name"
+      done
+      case $_kv_limit in
+        '' | *[!0-9]* | ???????????????????*) ;;
+        *) printf '%s %s\n' "$_kv_limit" "$_kv_group" ;;
+      esac
       _kv_group=${_kv_group%/*}
     done
   done

@@ -124,11 +124,10 @@ public final class OldGeneration {
         markedBytes = used;
     }
 
-    /** Whether the old generation has grown by half, or by a third of the free heap: G1 stops the member if the heap fills up meanwhile. */
+    /** Whether the old generation has grown by a third, or has taken a third of the free heap: it keeps growing during the marking. */
     boolean isMarkingDue(long used, long heapBytes) {
         markedBytes = Math.min(markedBytes, used);
-        return used - markedBytes
-                > Math.max(GROWTH_BYTES_MIN, Math.min(markedBytes / 2, (heapBytes - markedBytes) / 3));
+        return used - markedBytes > Math.max(GROWTH_BYTES_MIN, Math.min(markedBytes, heapBytes - markedBytes) / 3);
     }
 
     /**

@@ -35,8 +35,8 @@ final class OldGenerationTest {
     void growthCountsFromTheSizeAfterTheGarbageOfTheLastMarkingWasFreed() {
         generation.onMarked(300 * MEBIBYTE);
         assertThat(generation.isMarkingDue(200 * MEBIBYTE, 8_192 * MEBIBYTE)).isFalse();
-        assertThat(generation.isMarkingDue(299 * MEBIBYTE, 8_192 * MEBIBYTE)).isFalse();
-        assertThat(generation.isMarkingDue(301 * MEBIBYTE, 8_192 * MEBIBYTE)).isTrue();
+        assertThat(generation.isMarkingDue(266 * MEBIBYTE, 8_192 * MEBIBYTE)).isFalse();
+        assertThat(generation.isMarkingDue(267 * MEBIBYTE, 8_192 * MEBIBYTE)).isTrue();
     }
 
     @Test

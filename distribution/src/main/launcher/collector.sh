@@ -2,6 +2,8 @@
 
 # Succeeds if the options for the collector and its generations are those of the release. A further file of options could have any.
 is_untuned() {
+  # The launcher has removed this line if a variable selects a collector, even the same one.
+  case $_kv_options in *-XX:+UseSerialGC*) ;; *) return 1 ;; esac
   [ "$(printf '%s\n' "$_kv_all" | awk '
     /^-XX:[+-]?(Print|HeapDump)/ { next }
     /^(@|-m[sx]|-Xm([ns]|axf|inf)|-XX:(Flags|VMOptionsFile)=)/ ||

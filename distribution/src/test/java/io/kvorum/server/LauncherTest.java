@@ -126,6 +126,8 @@ final class LauncherTest {
     void theJvmsOwnVariablesCountToo(String variable) throws Exception {
         variables.put(variable, "-Xmx1g");
         assertThat(launch(0, TWO_CORES)).contains("-XX:+UseG1GC");
+        variables.put(variable, "-XX:+UseSerialGC -Xmx1g");
+        assertThat(launch(0, TWO_CORES)).contains("-XX:+UseSerialGC");
         variables.put(variable, "-Xmx512m");
         assertThat(launch(0, TWO_CORES)).contains("-XX:+UseSerialGC");
         variables.put(variable, "-Xmx1g \"-XX:SurvivorRatio=6\"");

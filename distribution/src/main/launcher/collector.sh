@@ -7,7 +7,7 @@ is_untuned() {
   [ "$(printf '%s\n' "$_kv_all" | awk '
     /^-XX:[+-]?(Print|HeapDump)/ { next }
     /^(@|-m[sx]|-Xm([ns]|axf|inf)|-XX:(Flags|VMOptionsFile)=)/ ||
-    /^-XX:[^=]*(GC|G1|New|Old|Surviv|[Tt]enur|Generation|Occupancy|MarkSweep|HeapFree|ShrinkHeap|NeverAct)/ ||
+    /^-XX:[^=]*(GC|G1|New|Old|Surviv|[Tt]enur|Generation|Occupancy|MarkSweep|HeapFree|ShrinkHeap|NeverAct|[TP]LAB)/ ||
     /^-XX:.?(Initial|Min|Aggressive|SoftMax|DefaultMax)(Heap|RAM)/ { printf "%s ", $0 }'
   )" = '-XX:+UseSerialGC -Xms20m -XX:MaxNewSize=48m -XX:MaxHeapFreeRatio=40 -XX:-ShrinkHeapInSteps ' ]
 }
@@ -22,9 +22,11 @@ uses_memory_storage() {
     _kv_previous=$_kv_option
   done
   for _kv_settings in "$_kv_settings" "$KVORUM_CONFIG_FILE" "$ETCD_CONFIG_FILE" "$_kv_home/conf/defaults.yml"; do
-    # A pipe can be read only once.
-    case $_kv_settings in /dev/stdin | /dev/fd/*) continue ;; esac
-    [ -f "$_kv_settings" ] && grep -Eq -e "^[^#]*storage[\"']? *: *[\"']?memory" -- "$_kv_settings" && return
+    [ -e "$_kv_settings" ] || continue
+    # A pipe can be read only once, so it may name any storage.
+    case $_kv_settings in /dev/stdin | /dev/fd/*) return 0 ;; esac
+    [ -f "$_kv_settings" ] || return 0
+    sed 's/#.*//' <"$_kv_settings" | tr -d " \t\r\n\"'" | grep -qi storage:memory && return
   done
   return 1
 }

@@ -90,6 +90,7 @@ final class LauncherTest {
         "-XX:MaxRAM=1g, Serial",
         "-XX:MaxRAM=1280m -XX:MaxRAMPercentage=80, Serial",
         "-mx256m, Serial",
+        "-Xmx1g -XX:TLABSize=4m, Serial",
         "-Xmx1g -XX:MarkSweepDeadRatio=1, Serial",
         "-XX:MaxRAMPercentage=99.9, Serial",
         "-Xmx1g -XX:ActiveProcessorCount=1, Serial",
@@ -176,6 +177,9 @@ final class LauncherTest {
         Files.writeString(settings, "storage: 'memory'\r\n");
         assertThat(launch(0, room, "--config-file", settings.toString())).contains("-XX:+UseSerialGC");
         assertThat(launch(0, room, "--config-file=" + settings)).contains("-XX:+UseSerialGC");
+        Files.writeString(settings, "Storage:\r\n  memory\r\n");
+        assertThat(launch(0, room, "--config-file=" + settings)).contains("-XX:+UseSerialGC");
+        assertThat(launch(0, room, "--config-file=/dev/stdin")).contains("-XX:+UseSerialGC");
         assertThat(launch(0, room, "--storage", "memory")).contains("-XX:+UseSerialGC");
         variables.put("KVORUM_STORAGE", "memory");
         assertThat(launch(0, room)).contains("-XX:+UseSerialGC");

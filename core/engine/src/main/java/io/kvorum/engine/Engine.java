@@ -173,7 +173,7 @@ public final class Engine {
                 core.memory,
                 core.progress,
                 core.proposals,
-                core.space,
+                core.space.delayedWrites(),
                 peerServices,
                 applier.snapshots(),
                 applier.hashes(),

@@ -97,7 +97,7 @@ final class KeysV2Service implements KeysV2 {
         if (member.servesV2(reply) && Refusals.passes(() -> check(request, cost), reply)) {
             // The users of v3 mean nothing here.
             Runnable write = () -> proposals.propose(context, Caller.INTERNAL, Operations.V2_KEY_WRITE, request, reply);
-            space.admit(context, cost, reply, write);
+            space.admit(context, request, cost, reply, write);
         }
     }
 

@@ -3,6 +3,7 @@ package io.kvorum.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.protobuf.ByteString;
 import io.kvorum.api.Maintenance;
 import io.kvorum.api.NodeHealth;
 import io.kvorum.api.Watch;
@@ -255,6 +256,40 @@ final class SlowClientsTest {
         world.run(Duration.ofMillis(4_500));
         assertThat(puts)
                 .allSatisfy(put -> assertThatThrownBy(put::get).hasMessageContaining("database space exceeded"));
+    }
+
+    @Test
+    void aWaitingWriteThatItsClientGaveUpIsNotAppliedLater() {
+        holdWhileIdle(Holder.WATCHER, 1);
+        EngineWorld.Answer<?> patient = putOnFullDisk(1).get(0);
+        ImpatientCall call = new ImpatientCall();
+        world.begin(keys.kv()::put, KeyCalls.putting("abandoned", "v").build(), call);
+        world.simulation.settle();
+        long revision = keys.revision();
+        call.giveUp();
+        diskBytes = 1L << 40;
+        world.run(Duration.ofSeconds(1));
+
+        assertThat(patient.get()).isNotNull();
+        assertThat(keys.revision()).isEqualTo(revision + 1);
+    }
+
+    @Test
+    void waitingWritesCountWithTheirWholeSize() {
+        holdWhileIdle(Holder.WATCHER, 2);
+        putOnFullDisk(0);
+        TxnRequest.Builder request = TxnRequest.newBuilder();
+        request.addCompareBuilder()
+                .setKey(ByteString.copyFromUtf8("k"))
+                .setValue(ByteString.copyFrom(new byte[1 << 20]));
+        request.addSuccessBuilder().setRequestPut(KeyCalls.putting("k", "v"));
+        List<? extends EngineWorld.Answer<?>> calls = IntStream.range(0, 40)
+                .mapToObj(i -> world.begin(keys.kv()::txn, request.build(), EngineWorld.CALLER))
+                .toList();
+        world.simulation.settle();
+
+        assertThat(calls.subList(0, 30)).noneMatch(EngineWorld.Answer::isOver);
+        assertThat(calls.subList(32, 40)).allMatch(EngineWorld.Answer::isOver);
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.kvorum.engine.admission;
 
+import com.google.protobuf.MessageLite;
 import io.kvorum.api.Reply;
 import io.kvorum.api.RequestContext;
 import io.kvorum.api.error.ErrorCode;
@@ -9,7 +10,6 @@ import io.kvorum.api.error.StatusCode;
 import io.kvorum.api.etcdserverpb.AlarmMember;
 import io.kvorum.api.etcdserverpb.AlarmRequest;
 import io.kvorum.api.etcdserverpb.AlarmType;
-import io.kvorum.engine.component.Component;
 import io.kvorum.engine.config.EngineConfig;
 import io.kvorum.engine.config.Limits;
 import io.kvorum.spi.runtime.Lane;
@@ -21,8 +21,6 @@ import io.kvorum.state.command.Operation;
 import io.kvorum.state.command.Operations;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -39,7 +37,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Who is refused hears of it when the alarm is active, so that whoever then asks for the member's health learns why.
  */
-public final class SpaceCheck implements Component {
+public final class SpaceCheck {
     private static final Duration SAMPLE_INTERVAL = Duration.ofMillis(250);
 
     /** More than the default log needs for its next segment, so that on a shared disk the log still takes deletions. */
@@ -57,9 +55,7 @@ public final class SpaceCheck implements Component {
     private final BooleanSupplier isSoleVoter;
     private final LongSupplier removedRevision;
     private final SpaceAlarmLog alarmLog = new SpaceAlarmLog();
-    private final ConcurrentLinkedQueue<Runnable> delayed = new ConcurrentLinkedQueue<>();
-    private final AtomicLong delayedBytes = new AtomicLong();
-    private volatile long releaseDeadline = Long.MIN_VALUE;
+    private final DelayedWrites delayed;
     private Runnable beforeMeasuring = () -> {};
     private volatile long usable = Long.MAX_VALUE;
     private volatile long sampled;
@@ -100,11 +96,7 @@ public final class SpaceCheck implements Component {
                         "kvorum_storage_lacks_space",
                         "1 while writes are rejected because the storage's disk is nearly full.",
                         () -> lacksDiskSpace() ? 1 : 0);
-        runtime.metrics()
-                .gauge(
-                        "kvorum_writes_awaiting_space",
-                        "Writes that wait for a slow client to release the disk.",
-                        delayed::size);
+        this.delayed = new DelayedWrites(runtime);
         this.sampled = backend.stats().inUse();
     }
 
@@ -138,9 +130,8 @@ public final class SpaceCheck implements Component {
         delayedRemoval = revision;
     }
 
-    /** If the disk runs out now, writes that fit into half of the reserve wait for a slow client's space, within etcdctl's timeout. Any thread. */
-    public void expectRelease() {
-        releaseDeadline = runtime.clock().nanoseconds() + Duration.ofSeconds(4).toNanos();
+    public DelayedWrites delayedWrites() {
+        return delayed;
     }
 
     /** Begins to look at the size on the apply lane, which is also the one that writes. */
@@ -208,18 +199,14 @@ public final class SpaceCheck implements Component {
      * Runs {@code admitted}, now or later, if a request of this cost fits; if not it is refused. Any thread. One that may have been
      * carried out already passes: to refuse it would say that it was not.
      */
-    public void admit(RequestContext context, long cost, Reply<?> reply, Runnable admitted) {
+    public void admit(RequestContext context, MessageLite request, long cost, Reply<?> reply, Runnable admitted) {
         boolean mayBeDone = context.retryId().isPresent();
         if (!mayBeDone && isExceededBy(cost)) {
             refuse(context, reply::fail);
         } else if (cost == 0 || !lacksDiskSpace()) {
             admitted.run();
-        } else if (runtime.clock().nanoseconds() < releaseDeadline
-                && delayedBytes.addAndGet(cost) <= DISK_RESERVE_BYTES / 2) {
-            delayed.add(() -> context.homeExecutor().execute(() -> admit(context, cost, reply, admitted)));
-            if (releaseDeadline == Long.MIN_VALUE) {
-                retryDelayed();
-            }
+        } else if (delayed.reserve(Math.max(cost, request.getSerializedSize()))) {
+            delayed.add(context, reply, () -> admit(context, request, cost, reply, admitted));
         } else if (!isSoleVoter.getAsBoolean()) {
             String text = "the disk of this member is nearly full";
             reply.fail(
@@ -232,17 +219,6 @@ public final class SpaceCheck implements Component {
         } else {
             refuse(context, reply::fail);
         }
-    }
-
-    private void retryDelayed() {
-        delayedBytes.set(0);
-        List.copyOf(delayed).stream().filter(delayed::remove).forEach(Runnable::run);
-    }
-
-    @Override
-    public void close() {
-        releaseDeadline = Long.MIN_VALUE;
-        retryDelayed();
     }
 
     /** Whether a request of this cost does not fit any more; one that costs nothing always fits. Any thread. */
@@ -291,7 +267,7 @@ public final class SpaceCheck implements Component {
 
     private void sample(Lane lane) {
         measure();
-        retryDelayed();
+        delayed.retry();
         alarmLog.update(activeAlarms.get());
         runtime.schedule(lane, SAMPLE_INTERVAL, () -> sample(lane));
     }

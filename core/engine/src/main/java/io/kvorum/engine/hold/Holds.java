@@ -128,7 +128,7 @@ public final class Holds {
     Optional<String> shortage(Resource resource, YieldRule rule, long heldBytes, boolean awaited) {
         Room room = room(resource);
         if (resource == Resource.DISK && heldBytes >= room.negligible() && room.free() >= 0) {
-            space.expectRelease();
+            space.delayedWrites().expectRelease();
         }
         return rule.mustYield(runtime.clock().nanoseconds(), room, space.writes(), heldBytes, awaited)
                 ? Optional.of(resource.describe(room.free()))

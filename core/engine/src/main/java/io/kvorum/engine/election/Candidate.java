@@ -132,7 +132,7 @@ final class Candidate {
     }
 
     private void leave() {
-        // Nobody would know that this key has come to its turn.
+        // Otherwise the key would block the queue once it is first.
         keys.leave(cleanup, place, Reply.of(left -> {}, unanswered -> {}));
     }
 

@@ -11,8 +11,7 @@ import io.kvorum.spi.storage.StorageLimits;
 import io.kvorum.spi.storage.StorageSnapshot;
 import io.kvorum.spi.storage.StorageStats;
 import io.kvorum.spi.storage.WriteBatch;
-import java.util.Iterator;
-import java.util.Map;
+import io.kvorum.state.backup.EntryCursor;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 
@@ -37,29 +36,7 @@ final class FakeLeaseRows implements StorageBackend {
 
     @Override
     public RowCursor scan(Keyspace keyspace, KeyRange range, boolean descending, int limit) {
-        Iterator<Map.Entry<Bytes, Bytes>> rest = rows.entrySet().iterator();
-        return new RowCursor() {
-            private Map.Entry<Bytes, Bytes> row;
-
-            @Override
-            public boolean next() {
-                row = rest.hasNext() ? rest.next() : null;
-                return row != null;
-            }
-
-            @Override
-            public Bytes key() {
-                return row.getKey();
-            }
-
-            @Override
-            public Bytes value() {
-                return row.getValue();
-            }
-
-            @Override
-            public void close() {}
-        };
+        return new EntryCursor(rows.entrySet().iterator());
     }
 
     @Override

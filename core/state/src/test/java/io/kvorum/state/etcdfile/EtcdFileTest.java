@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kvorum.spi.Bytes;
 import io.kvorum.spi.storage.RowCursor;
+import io.kvorum.state.backup.EntryCursor;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -12,7 +13,6 @@ import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -157,7 +157,7 @@ class EtcdFileTest {
         new TreeMap<>(content).forEach((name, hexRows) -> {
             TreeMap<Bytes, Bytes> rows = new TreeMap<>();
             hexRows.forEach((key, value) -> rows.put(Bytes.wrap(HEX.parseHex(key)), Bytes.wrap(HEX.parseHex(value))));
-            buckets.add(new Bucket(name, () -> new Rows(rows.entrySet().iterator())));
+            buckets.add(new Bucket(name, () -> new EntryCursor(rows.entrySet().iterator())));
         });
         return write(buckets);
     }
@@ -175,38 +175,10 @@ class EtcdFileTest {
     }
 
     private static RowCursor rows(List<Bytes> keys, Bytes value) {
-        return new Rows(keys.stream().map(key -> Map.entry(key, value)).iterator());
+        return new EntryCursor(keys.stream().map(key -> Map.entry(key, value)).iterator());
     }
 
     private static String sha256(byte[] image) throws GeneralSecurityException {
         return HEX.formatHex(MessageDigest.getInstance("SHA-256").digest(image));
-    }
-
-    private static final class Rows implements RowCursor {
-        private final Iterator<Map.Entry<Bytes, Bytes>> rest;
-        private Map.Entry<Bytes, Bytes> row;
-
-        Rows(Iterator<Map.Entry<Bytes, Bytes>> rest) {
-            this.rest = rest;
-        }
-
-        @Override
-        public boolean next() {
-            row = rest.hasNext() ? rest.next() : null;
-            return row != null;
-        }
-
-        @Override
-        public Bytes key() {
-            return row.getKey();
-        }
-
-        @Override
-        public Bytes value() {
-            return row.getValue();
-        }
-
-        @Override
-        public void close() {}
     }
 }

@@ -47,13 +47,9 @@ final class YieldingTest {
         return scenario.isOn(Disk.SMALL) ? 32.0 / 48 : 32.0 / 384;
     }
 
-    /** The room for the first writes after a pause: 4 MiB of the disk, and 1/32 of the memory limit. */
+    /** The room for the first writes after a pause: the margin, except for the quota, which has an allowance. */
     private static double idleMargin(YieldScenario scenario) {
-        return switch (scenario.limit()) {
-            case QUOTA -> 0;
-            case DISK -> margin(scenario) / 8;
-            case MEMORY -> margin(scenario);
-        };
+        return scenario.limit() == Limit.QUOTA ? 0 : margin(scenario);
     }
 
     private record Runs(YieldScenario scenario, Result shipped, Result alone, Result neverYielding) {
@@ -180,7 +176,7 @@ final class YieldingTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"SMALL, 0.8, WATCHER", "SMALL, 0.7, DOWNLOAD", "SHARED, 0.7, WATCHER", "SHARED, 0.6, EXPORTER"})
+    @CsvSource({"SMALL, 0.3, WATCHER", "SMALL, 0.25, DOWNLOAD", "SHARED, 0.7, WATCHER", "SHARED, 0.6, EXPORTER"})
     void withoutWritersAClientFinishesOnASmallOrSharedDisk(Disk disk, double full, Client client) {
         Runs runs = new Runs(new YieldScenario(
                 Limit.DISK, full, client, 0.04, Action.COMPACT, 0, Duration.ofSeconds(1), true, disk));

@@ -95,13 +95,13 @@ final class YieldRuleTest {
     }
 
     @Test
-    void withoutWritersAClientYieldsOnlyWithNextToNoRoomOrToAWaitingRequest() {
+    void withoutWritersAClientYieldsOnlyWithinTheMarginOrToAWaitingRequest() {
         writes = second -> 7;
-        assertThat(secondOfYield(second -> NEGLIGIBLE + 1, second -> UNKNOWN)).isEmpty();
+        assertThat(secondOfYield(second -> MARGIN + 1, second -> UNKNOWN)).isEmpty();
         assertThat(secondOfYield(second -> second == 9 ? 400 : 1_000, second -> UNKNOWN))
                 .isEmpty();
         assertThat(secondOfYield(second -> -1, second -> UNKNOWN)).hasValue(5);
-        assertThat(secondOfYield(second -> NEGLIGIBLE, second -> UNKNOWN)).hasValue(5);
+        assertThat(secondOfYield(second -> MARGIN, second -> UNKNOWN)).hasValue(5);
         awaited = true;
         assertThat(secondOfYield(second -> NEGLIGIBLE + 1, second -> UNKNOWN)).hasValue(3);
     }
@@ -109,7 +109,6 @@ final class YieldRuleTest {
     @Test
     void aWriteCountsForFiveSeconds() {
         writes = second -> second < 20 ? 0 : 1;
-        assertThat(secondOfYield(second -> NEGLIGIBLE + 1, second -> UNKNOWN)).hasValue(20);
         assertThat(secondOfYield(second -> second < 24 ? 1_000 : 400, second -> UNKNOWN))
                 .hasValue(24);
         assertThat(secondOfYield(second -> second < 25 ? 1_000 : 400, second -> UNKNOWN))

@@ -173,7 +173,6 @@ public final class Engine {
                 core.memory,
                 core.progress,
                 core.proposals,
-                core.space.delayedWrites(),
                 peerServices,
                 applier.snapshots(),
                 applier.hashes(),

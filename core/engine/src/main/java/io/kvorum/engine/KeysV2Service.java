@@ -94,10 +94,11 @@ final class KeysV2Service implements KeysV2 {
 
     private void writePermitted(RequestContext context, KeyWriteRequest request, Reply<KeyAnswer> reply) {
         long cost = KeysV2Part.cost(request);
-        if (member.servesV2(reply) && Refusals.passes(() -> check(request, cost), reply)) {
+        if (member.servesV2(reply)
+                && Refusals.passes(() -> check(request, cost), reply)
+                && space.admit(context, cost, reply)) {
             // The users of v3 mean nothing here.
-            Runnable write = () -> proposals.propose(context, Caller.INTERNAL, Operations.V2_KEY_WRITE, request, reply);
-            space.admit(context, request, cost, reply, write);
+            proposals.propose(context, Caller.INTERNAL, Operations.V2_KEY_WRITE, request, reply);
         }
     }
 

@@ -3,7 +3,6 @@ package io.kvorum.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.google.protobuf.ByteString;
 import io.kvorum.api.Maintenance;
 import io.kvorum.api.NodeHealth;
 import io.kvorum.api.Watch;
@@ -45,6 +44,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 final class SlowClientsTest {
     private static final long LIMIT_BYTES = 16 << 20;
+    private static final long LARGE_DISK_BYTES = 1L << 30;
     private static final String VALUE = "v".repeat(100_000);
 
     /** Each round writes a megabyte. */
@@ -200,7 +200,7 @@ final class SlowClientsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"96, 0", "1024, 500"})
+    @CsvSource({"97, 0", "1024, 500", "1024, 927"})
     void withoutWritersAWatcherGetsEveryEventOnASmallOrSharedDisk(long diskMebibytes, long foreignMebibytes) {
         diskBytes = diskMebibytes << 20;
         start(Limit.DISK, 1);
@@ -237,7 +237,7 @@ final class SlowClientsTest {
 
     @ParameterizedTest
     @CsvSource({"WATCHER, 1", "WATCHER, 2", "DOWNLOAD, 1", "EXPORTER, 1"})
-    void aBurstAfterAPauseWaitsForTheDiskThatASlowClientHolds(Holder holder, int member) {
+    void aBurstAfterAPauseGetsTheDiskThatASlowClientHeld(Holder holder, int member) {
         holdWhileIdle(holder, member);
         IntStream.range(0, 13).forEach(i -> keys.put("burst", VALUE.repeat(9)));
 
@@ -246,60 +246,33 @@ final class SlowClientsTest {
     }
 
     @Test
-    void writesWaitWithinEtcdctlsTimeoutAndUpTo32MibForSpaceThatDoesNotComeBack() {
-        holdWhileIdle(Holder.WATCHER, 2);
+    void aFullMemberRejectsAWriteAtOnceSoThatItsClientCanUseAnother() {
+        holdOnALargeDisk();
+        EngineWorld.Answer<?> put = putOnFullDisk(1).get(0);
+
+        assertThatThrownBy(put::get).hasMessageContaining("database space exceeded");
+    }
+
+    /** A transport counts a request against the memory for clients until its response. */
+    @Test
+    void writesOnAFullDiskLeaveTheMemoryForClientsToOthers() {
+        holdOnALargeDisk();
         List<? extends EngineWorld.Answer<?>> puts = putOnFullDisk(400);
 
-        assertThat(puts.subList(0, 300)).noneMatch(EngineWorld.Answer::isOver);
-        assertThat(puts.subList(340, 400)).allMatch(EngineWorld.Answer::isOver);
+        assertThat(puts.stream().filter(put -> !put.isOver()).count()).isZero();
         assertThat(keys.delete("k").getDeleted()).isOne();
-        world.run(Duration.ofMillis(4_500));
-        assertThat(puts)
-                .allSatisfy(put -> assertThatThrownBy(put::get).hasMessageContaining("database space exceeded"));
     }
 
     @Test
-    void aWaitingWriteThatItsClientGaveUpIsNotAppliedLater() {
-        holdWhileIdle(Holder.WATCHER, 1);
-        EngineWorld.Answer<?> patient = putOnFullDisk(1).get(0);
-        ImpatientCall call = new ImpatientCall();
-        world.begin(keys.kv()::put, KeyCalls.putting("abandoned", "v").build(), call);
-        world.simulation.settle();
-        long revision = keys.revision();
-        call.giveUp();
-        diskBytes = 1L << 40;
-        world.run(Duration.ofSeconds(1));
+    void aPutOnAFullDiskDoesNotOvertakeALaterDeletion() {
+        holdOnALargeDisk();
+        putOnFullDisk(1);
+        world.run(Duration.ofMillis(500));
+        keys.delete("k");
+        diskBytes = LARGE_DISK_BYTES;
+        world.run(Duration.ofSeconds(5));
 
-        assertThat(patient.get()).isNotNull();
-        assertThat(keys.revision()).isEqualTo(revision + 1);
-    }
-
-    @Test
-    void waitingWritesCountWithTheirWholeSize() {
-        holdWhileIdle(Holder.WATCHER, 2);
-        putOnFullDisk(0);
-        TxnRequest.Builder request = TxnRequest.newBuilder();
-        request.addCompareBuilder()
-                .setKey(ByteString.copyFromUtf8("k"))
-                .setValue(ByteString.copyFrom(new byte[1 << 20]));
-        request.addSuccessBuilder().setRequestPut(KeyCalls.putting("k", "v"));
-        List<? extends EngineWorld.Answer<?>> calls = IntStream.range(0, 40)
-                .mapToObj(i -> world.begin(keys.kv()::txn, request.build(), EngineWorld.CALLER))
-                .toList();
-        world.simulation.settle();
-
-        assertThat(calls.subList(0, 30)).noneMatch(EngineWorld.Answer::isOver);
-        assertThat(calls.subList(32, 40)).allMatch(EngineWorld.Answer::isOver);
-    }
-
-    @Test
-    void aShutdownEndsTheWaitForSpace() {
-        holdWhileIdle(Holder.WATCHER, 1);
-        List<? extends EngineWorld.Answer<?>> puts = putOnFullDisk(1);
-        assertThat(puts).noneMatch(EngineWorld.Answer::isOver);
-        world.node(1).engine().close();
-
-        assertThat(puts).allMatch(EngineWorld.Answer::isOver);
+        assertThat(keys.exists("k")).isFalse();
     }
 
     @Test
@@ -485,7 +458,7 @@ final class SlowClientsTest {
         }
     }
 
-    /** Leaves a client with 10 MB of old data, and the disk with about 6 MB of room. */
+    /** Lets a client keep 10 MB of old data for eight seconds. The default disk then has about 6 MB of room. */
     private void holdWhileIdle(Holder holder, int member) {
         start(Limit.DISK, member);
         if (holder == Holder.WATCHER) {
@@ -503,7 +476,12 @@ final class SlowClientsTest {
             watcher.read(watcher.elements.size() + 1);
             world.run(Duration.ofSeconds(1));
         }
-        assertThat(releases(holder, member)).isZero();
+    }
+
+    private void holdOnALargeDisk() {
+        diskBytes = LARGE_DISK_BYTES;
+        holdWhileIdle(Holder.WATCHER, 2);
+        assertThat(releases(Holder.WATCHER, 2)).isZero();
     }
 
     private long releases(Holder holder, int member) {

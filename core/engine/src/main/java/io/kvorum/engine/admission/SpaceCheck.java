@@ -1,6 +1,5 @@
 package io.kvorum.engine.admission;
 
-import com.google.protobuf.MessageLite;
 import io.kvorum.api.Reply;
 import io.kvorum.api.RequestContext;
 import io.kvorum.api.error.ErrorCode;
@@ -55,7 +54,6 @@ public final class SpaceCheck {
     private final BooleanSupplier isSoleVoter;
     private final LongSupplier removedRevision;
     private final SpaceAlarmLog alarmLog = new SpaceAlarmLog();
-    private final DelayedWrites delayed;
     private Runnable beforeMeasuring = () -> {};
     private volatile long usable = Long.MAX_VALUE;
     private volatile long sampled;
@@ -96,7 +94,6 @@ public final class SpaceCheck {
                         "kvorum_storage_lacks_space",
                         "1 while writes are rejected because the storage's disk is nearly full.",
                         () -> lacksDiskSpace() ? 1 : 0);
-        this.delayed = new DelayedWrites(runtime);
         this.sampled = backend.stats().inUse();
     }
 
@@ -128,10 +125,6 @@ public final class SpaceCheck {
      */
     public void suspendQuotaUntilRemoved(long revision) {
         delayedRemoval = revision;
-    }
-
-    public DelayedWrites delayedWrites() {
-        return delayed;
     }
 
     /** Begins to look at the size on the apply lane, which is also the one that writes. */
@@ -196,17 +189,15 @@ public final class SpaceCheck {
     }
 
     /**
-     * Runs {@code admitted}, now or later, if a request of this cost fits; if not it is refused. Any thread. One that may have been
-     * carried out already passes: to refuse it would say that it was not.
+     * Returns whether a request of this cost fits, and otherwise rejects it. Any thread. A request with an ID may repeat one that was
+     * applied, so it never gets an error that denies this.
      */
-    public void admit(RequestContext context, MessageLite request, long cost, Reply<?> reply, Runnable admitted) {
+    public boolean admit(RequestContext context, long cost, Reply<?> reply) {
         boolean mayBeDone = context.retryId().isPresent();
         if (!mayBeDone && isExceededBy(cost)) {
             refuse(context, reply::fail);
         } else if (cost == 0 || !lacksDiskSpace()) {
-            admitted.run();
-        } else if (delayed.reserve(Math.max(cost, request.getSerializedSize()))) {
-            delayed.add(context, reply, () -> admit(context, request, cost, reply, admitted));
+            return true;
         } else if (!isSoleVoter.getAsBoolean()) {
             String text = "the disk of this member is nearly full";
             reply.fail(
@@ -215,10 +206,11 @@ public final class SpaceCheck {
                             : new KvorumException(ErrorCode.NO_SPACE));
         } else if (mayBeDone) {
             warn(context);
-            admitted.run();
+            return true;
         } else {
             refuse(context, reply::fail);
         }
+        return false;
     }
 
     /** Whether a request of this cost does not fit any more; one that costs nothing always fits. Any thread. */
@@ -267,7 +259,6 @@ public final class SpaceCheck {
 
     private void sample(Lane lane) {
         measure();
-        delayed.retry();
         alarmLog.update(activeAlarms.get());
         runtime.schedule(lane, SAMPLE_INTERVAL, () -> sample(lane));
     }

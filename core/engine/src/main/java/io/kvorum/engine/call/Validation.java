@@ -7,10 +7,9 @@ import io.kvorum.engine.admission.SpaceCheck;
 public record Validation(SpaceCheck space) implements Filter {
     @Override
     public <Q extends MessageLite, A> void apply(Invocation<Q, A> call) {
-        space.admit(call.context(), call.request(), call.route.cost.applyAsLong(call.request()), call.reply(), () -> {
-            if (Refusals.passes(() -> call.route.validation.accept(call.request()), call.reply())) {
-                call.proceed();
-            }
-        });
+        if (space.admit(call.context(), call.route.cost.applyAsLong(call.request()), call.reply())
+                && Refusals.passes(() -> call.route.validation.accept(call.request()), call.reply())) {
+            call.proceed();
+        }
     }
 }

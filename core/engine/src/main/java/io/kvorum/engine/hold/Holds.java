@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
  * Accounts for the old data that the member keeps for single clients, and measures the limits for {@link YieldRule}.
  *
  * <p>A client yields when the last 5 seconds have used as much room as is left. Within 32 MiB of the disk's reserve, or 1/32 of another limit, it
- * gets 5 seconds to finish, or 3 during a physical compaction. Without recent writes or such a request, only the last 4 MiB of the disk count.
+ * gets 5 seconds to finish, or 3 during a physical compaction. Without recent writes or such a request, only those margins count, and none of the quota.
  *
  * <p>{@code RemovalGate} checks a {@link HistoryHold} every 100 ms. A {@link SnapshotHold} is checked every 250 ms while a download or an exporter has
  * a snapshot open; with a storage that reports no pinned bytes, none yields. An exporter's snapshot has no cursor open while it calls the exporter,
@@ -127,9 +127,6 @@ public final class Holds {
     /** Gives a client's rule the next measurement, and returns why the client must yield; empty if it need not. */
     Optional<String> shortage(Resource resource, YieldRule rule, long heldBytes, boolean awaited) {
         Room room = room(resource);
-        if (resource == Resource.DISK && heldBytes >= room.negligible() && room.free() >= 0) {
-            space.delayedWrites().expectRelease();
-        }
         return rule.mustYield(runtime.clock().nanoseconds(), room, space.writes(), heldBytes, awaited)
                 ? Optional.of(resource.describe(room.free()))
                 : Optional.empty();

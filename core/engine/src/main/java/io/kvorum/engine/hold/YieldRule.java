@@ -51,8 +51,8 @@ final class YieldRule {
             busyUntil = nanos + WINDOW_NANOS;
         }
         knownWrites = writes;
-        // With next to no room, the first writes after a pause would be rejected before the space is released.
-        boolean exhausted = room.free() + room.allowance() <= room.negligible();
+        // Within the margin, the first writes after a pause would be rejected before the space is released.
+        boolean exhausted = room.free() + room.allowance() <= room.margin();
         // Room that is small from the start, or that another program takes, is no demand of this member's.
         return isShort(nanos, room, held, awaited) && (nanos < busyUntil || exhausted || awaited);
     }

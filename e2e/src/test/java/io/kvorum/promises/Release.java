@@ -23,7 +23,16 @@ record Release(Path folder) {
     private static final Path ALL = Path.of("src/test/resources/promises");
 
     private static final List<String> OLDEST_FIRST = List.of(
-            "03758f01", "95869e94", "4744102f", "acb1cefb", "f8c6e45b", "4a5727c9", "8c42c893", "3f42e434", "287c41d5");
+            "03758f01",
+            "95869e94",
+            "4744102f",
+            "acb1cefb",
+            "f8c6e45b",
+            "4a5727c9",
+            "8c42c893",
+            "3f42e434",
+            "287c41d5",
+            "3798518e");
 
     /** All that are kept, oldest first. */
     static List<Release> all() {

@@ -46,6 +46,10 @@ final class ChangedKeys {
 
     /** Brings the rows of these keys from one store to the other; references stay references if both share their value files. */
     void copy(Reading from, Generation to) {
+        if (isOverflown()) {
+            throw new IllegalStateException("too much was written while the store was being rebuilt;"
+                    + " raise --storage-mapdb-defragment-bytes-max");
+        }
         boolean shared = from.generation().values() == to.values();
         for (int i = 0; i < keys.size(); i++) {
             Keyspace keyspace = keyspaces.get(i);
@@ -53,8 +57,8 @@ final class ChangedKeys {
             Bytes value = shared ? from.stored(keyspace, key) : from.get(keyspace, key);
             if (value != null) {
                 to.tree(keyspace).put(key, value);
-            } else if (to.tree(keyspace).delete(key) != null) {
-                to.noteDeleted(keyspace);
+            } else {
+                to.tree(keyspace).delete(key);
             }
         }
     }

@@ -7,6 +7,7 @@ import io.kvorum.spi.storage.StorageException;
 import io.kvorum.spi.storage.StorageImage;
 import io.kvorum.spi.volume.Volume;
 import io.kvorum.storage.mapdb.allocation.BlockStore;
+import io.kvorum.storage.mapdb.allocation.TreeWaste;
 import io.kvorum.storage.mapdb.disk.FreeSpace;
 import io.kvorum.storage.mapdb.disk.UntouchedSpace;
 import io.kvorum.storage.mapdb.page.FrozenPages;
@@ -30,9 +31,6 @@ import org.mapdb.StoreDirect;
 
 /** One store of rows in a directory of its own: pages, tree by tree. The writer is one; readers come from any thread. */
 final class Generation {
-    /** What a deleted bulk row leaves behind for good: its slot in the index, and its share of leaves that run empty. */
-    private static final int LEAKED_BYTES_PER_DELETE = 16;
-
     private final Path directory;
     private final PageStore pages;
     private final JournaledVolume volume;
@@ -42,7 +40,11 @@ final class Generation {
     private final ValueCatalog catalog;
     private final ValueFiles values;
     private volatile Tree[] trees = new Tree[0];
-    private volatile long leaked;
+
+    /** The unused space when the store was opened. Until it is counted, the committed sum stands for the free space. */
+    private volatile TreeWaste atOpening;
+
+    private volatile boolean counted;
 
     private Generation(Path directory, PageStore pages, boolean exists, Function<ValueCatalog, ValueFiles> values) {
         this.directory = directory;
@@ -52,7 +54,8 @@ final class Generation {
         this.blocks = new BlockStore(store, volume);
         this.database = blocks.openDatabase();
         requireKnownSerializers();
-        this.leaked = pages.leaked();
+        this.atOpening = new TreeWaste(0, pages.leaked());
+        this.counted = !exists;
         this.catalog = new ValueCatalog(database);
         this.values = values.apply(catalog);
     }
@@ -177,11 +180,28 @@ final class Generation {
         values.listAll(catalog);
     }
 
-    /** The writer's: notes a deleted row for {@link #inUseBytes}. */
-    void noteDeleted(Keyspace keyspace) {
-        if (keyspace.size() == Keyspace.SizeClass.BULK) {
-            leaked = leaked + LEAKED_BYTES_PER_DELETE;
-        }
+    /** Whether the unused space was counted. The sum that an older release has committed is an estimate, and too high. */
+    boolean isCounted() {
+        return counted;
+    }
+
+    /** Writer: takes a snapshot, and returns the task that counts the unused space in it without the writer's lock. */
+    Runnable beginCount(Runnable checkCanceled) {
+        MapDbSnapshot snapshot = snapshot(Long.MAX_VALUE);
+        long wasteChange = blocks.wasteChange();
+        long freeChange = blocks.freeBytesChange();
+        return () -> {
+            try (snapshot) {
+                TreeWaste found = snapshot.countWaste(checkCanceled);
+                atOpening = new TreeWaste(found.wastedBytes() - wasteChange, found.freeBytes() - freeChange);
+                counted = true;
+            }
+        };
+    }
+
+    /** See {@link TreeWaste}. Too low unless {@link #isCounted}. Any thread. */
+    long wastedBytes() {
+        return atOpening.wastedBytes() + blocks.wasteChange();
     }
 
     /** Bytes of pages that no commit has taken yet; the writer's. */
@@ -278,7 +298,8 @@ final class Generation {
     }
 
     long inUseBytes() {
-        return Math.max(0, touchedBytes() - store.getFreeSize() - unlistedBytes()) + values.liveValueBytes();
+        long unused = store.getFreeSize() + TreeWaste.withBitmapShare(unlistedBytes());
+        return Math.max(0, touchedBytes() - unused) + values.liveValueBytes();
     }
 
     /** About what a rebuild writes: the live rows of the trees, and the values that it moves into them. */
@@ -292,7 +313,8 @@ final class Generation {
 
     /** Unused space that is not in MapDB's free lists. It is committed as one sum, so releases without the bitmap subtract it too. */
     private long unlistedBytes() {
-        return leaked + blocks.freeBytesChange();
+        TreeWaste base = atOpening;
+        return Math.max(0, base.wastedBytes() + base.freeBytes() + blocks.wasteChange() + blocks.freeBytesChange());
     }
 
     long journalBytes() {

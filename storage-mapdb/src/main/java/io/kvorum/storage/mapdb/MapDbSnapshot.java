@@ -5,16 +5,20 @@ import io.kvorum.spi.storage.KeyRange;
 import io.kvorum.spi.storage.Keyspace;
 import io.kvorum.spi.storage.RowCursor;
 import io.kvorum.spi.storage.StorageSnapshot;
+import io.kvorum.storage.mapdb.allocation.TreeWaste;
 import io.kvorum.storage.mapdb.page.Pin;
 import io.kvorum.storage.mapdb.page.PinnedVolume;
 import io.kvorum.storage.mapdb.tree.Damage;
 import io.kvorum.storage.mapdb.tree.Tree;
 import io.kvorum.storage.mapdb.value.ValueReader;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.mapdb.BTreeMap;
 import org.mapdb.DB;
 import org.mapdb.DBMaker;
+import org.mapdb.StoreDirect;
 
 /** A pinned state as rows. The first reader opens it, so that taking it costs the writer nothing. */
 final class MapDbSnapshot implements StorageSnapshot {
@@ -86,6 +90,15 @@ final class MapDbSnapshot implements StorageSnapshot {
         rowCheck.run();
     }
 
+    /** {@code check} throws to stop the count. */
+    TreeWaste countWaste(Runnable check) {
+        List<BTreeMap<?, ?>> maps = new ArrayList<>();
+        keyspaces.forEach(keyspace -> maps.add(tree(keyspace).map()));
+        TreeWaste waste = TreeWaste.count((StoreDirect) database().getStore(), new PinnedVolume(pin), maps, check);
+        pin.requireWhole();
+        return waste;
+    }
+
     Pin pin() {
         return pin;
     }
@@ -102,14 +115,17 @@ final class MapDbSnapshot implements StorageSnapshot {
             if (!keyspaces.contains(keyspace)) {
                 throw new IllegalArgumentException("keyspace " + keyspace.name() + " was not declared");
             }
-            if (database == null) {
-                database =
-                        DBMaker.volumeDB(new PinnedVolume(pin), true).readOnly().make();
-            }
-            opened = Tree.open(database, keyspace);
+            opened = Tree.open(database(), keyspace);
             trees.put(keyspace, opened);
         }
         return opened;
+    }
+
+    private synchronized DB database() {
+        if (database == null) {
+            database = DBMaker.volumeDB(new PinnedVolume(pin), true).readOnly().make();
+        }
+        return database;
     }
 
     @Override

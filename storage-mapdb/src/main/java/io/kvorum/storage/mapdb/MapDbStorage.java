@@ -64,6 +64,7 @@ final class MapDbStorage implements StorageBackend {
     private final ReplacedGenerations replaced = new ReplacedGenerations();
     private final Scrub scrub;
     private final ValueCollector collector;
+    private final AutoDefragmenter defragmenter;
     private final GenerationFactory factory;
     private final Metrics.Counter damages;
     private volatile Generation current;
@@ -84,6 +85,7 @@ final class MapDbStorage implements StorageBackend {
         this.commits = new Commits(flushLane, space, settings.uncommittedBytesMax(), this::fail);
         this.scrub = new Scrub(context.runtime(), rebuildLane, settings.scrubBytesPerSecond(), this::read);
         this.collector = new ValueCollector(this, context.runtime(), rebuildLane);
+        this.defragmenter = new AutoDefragmenter(this, context.runtime(), rebuildLane, settings.autoDefragment());
         // A view keeps all that it writes in memory, so it appends nothing to value files
         ValueFiles.Environment values = new ValueFiles.Environment(
                 files,
@@ -142,6 +144,10 @@ final class MapDbStorage implements StorageBackend {
         }
         generations.deleteOthers(storage.current.values().directory());
         storage.scrub.start();
+        if (isView) {
+            storage.defragmenter.close();
+        }
+        storage.defragmenter.wake();
         if (!storage.current.values().all().isEmpty()) {
             storage.factory.environment().onWork().run();
         }
@@ -179,6 +185,7 @@ final class MapDbStorage implements StorageBackend {
                 changedKeys.add(batch);
             }
             commits.startIfDue(generation);
+            defragmenter.wake();
         } finally {
             writer.unlock();
         }
@@ -210,9 +217,6 @@ final class MapDbStorage implements StorageBackend {
             Bytes value = stored[i];
             Bytes previous = value == null ? tree.delete(key) : tree.put(key, value);
             values.release(previous);
-            if (value == null && previous != null) {
-                generation.noteDeleted(keyspace);
-            }
         }
     }
 
@@ -326,9 +330,14 @@ final class MapDbStorage implements StorageBackend {
 
     @Override
     public MapDbSnapshot snapshot() {
+        return locked(present -> present.snapshot(settings.pinnedBytesMax()));
+    }
+
+    /** Applies a function to the present store under the writer's lock. */
+    <T> T locked(Function<Generation, T> function) {
         writer.lock();
         try {
-            return usable().snapshot(settings.pinnedBytesMax());
+            return function.apply(usable());
         } finally {
             writer.unlock();
         }
@@ -350,12 +359,7 @@ final class MapDbStorage implements StorageBackend {
     }
 
     StorageImage image() {
-        writer.lock();
-        try {
-            return usable().image(context.keyspaces(), settings.pinnedBytesMax());
-        } finally {
-            writer.unlock();
-        }
+        return locked(present -> present.image(context.keyspaces(), settings.pinnedBytesMax()));
     }
 
     /** Lets {@code loaded}, which is durable, take the place of the present store, whatever became of that since. */
@@ -382,6 +386,7 @@ final class MapDbStorage implements StorageBackend {
         current = next;
         replaced.add(old, next);
         delete(old);
+        defragmenter.wake();
     }
 
     private void delete(Generation unused) throws IOException {
@@ -404,11 +409,18 @@ final class MapDbStorage implements StorageBackend {
 
     @Override
     public CompletionStage<Void> defragment() {
+        return rebuild(true);
+    }
+
+    /** Joins a rebuild that is running, but a requested one follows an automatic one, which frees less. */
+    CompletionStage<Void> rebuild(boolean requested) {
         usable();
-        Rebuild mine = new Rebuild(this, collector, factory.usesValueFiles());
+        Rebuild mine = new Rebuild(this, collector, requested);
         Rebuild running = rebuild.compareAndExchange(null, mine);
         if (running != null) {
-            return running.stage();
+            return requested && !running.isRequested()
+                    ? running.stage().exceptionally(logged -> null).thenCompose(ended -> rebuild(true))
+                    : running.stage();
         }
         if (!rebuildLane.offer(mine)) {
             rebuild.set(null);
@@ -419,40 +431,30 @@ final class MapDbStorage implements StorageBackend {
 
     /** The rebuild's: its snapshot and, from the same moment on, the keys that change. */
     MapDbSnapshot beginRebuild() {
-        writer.lock();
-        try {
-            MapDbSnapshot snapshot = usable().snapshot(Long.MAX_VALUE);
+        return locked(present -> {
             changedKeys = new ChangedKeys(settings.defragmentBytesMax());
-            return snapshot;
-        } finally {
-            writer.unlock();
-        }
+            return present.snapshot(Long.MAX_VALUE);
+        });
     }
 
     /** The rebuild's: the keys that changed since it asked last. */
     ChangedKeys takeChangedKeys() {
-        writer.lock();
-        try {
-            usable();
+        return locked(present -> {
             ChangedKeys taken = changedKeys;
             changedKeys = new ChangedKeys(settings.defragmentBytesMax());
             return taken;
-        } finally {
-            writer.unlock();
-        }
+        });
     }
 
     /**
      * The rebuild's last step: what is left to catch up with, and the switch, while the writer waits. What fails before the
      * rebuild has {@link Rebuild#handOver handed its store over} has not touched the present one.
      */
-    void finishRebuild(Rebuild finished, Generation next) throws IOException {
+    void finishRebuild(Rebuild finished, Reading old, Generation next) throws IOException {
         writer.lock();
-        try (Reading old = read()) {
+        try {
+            usable();
             finished.requireWanted();
-            if (changedKeys.isOverflown()) {
-                throw new IllegalStateException("too much was written while the store was being rebuilt");
-            }
             changedKeys.copy(old, next);
             next.adoptValues();
             next.commit(next.freeze());
@@ -556,6 +558,7 @@ final class MapDbStorage implements StorageBackend {
         space.close();
         scrub.close();
         collector.close();
+        defragmenter.close();
         Rebuild running = rebuild.get();
         if (running != null) {
             running.cancel();

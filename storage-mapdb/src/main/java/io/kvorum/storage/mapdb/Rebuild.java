@@ -30,14 +30,21 @@ final class Rebuild implements Runnable {
     private final MapDbStorage storage;
     private final ValueCollector collector;
     private final boolean sharesValues;
+    private final boolean requested;
     private final CompletableFuture<Void> stage = new CompletableFuture<>();
     private volatile boolean cancelled;
     private Generation next;
 
-    Rebuild(MapDbStorage storage, ValueCollector collector, boolean sharesValues) {
+    /** @param requested whether an operator asked for it; only then is the dead space in the value files reclaimed too */
+    Rebuild(MapDbStorage storage, ValueCollector collector, boolean requested) {
         this.collector = collector;
-        this.sharesValues = sharesValues;
+        this.sharesValues = storage.factory().usesValueFiles();
+        this.requested = requested;
         this.storage = storage;
+    }
+
+    boolean isRequested() {
+        return requested;
     }
 
     CompletableFuture<Void> stage() {
@@ -69,7 +76,7 @@ final class Rebuild implements Runnable {
     }
 
     private void rebuild() throws IOException {
-        if (sharesValues) {
+        if (sharesValues && requested) {
             collector.defragment(this::requireWanted);
         }
         storage.space().require(storage.usable().rebuiltBytes(sharesValues));
@@ -87,9 +94,6 @@ final class Rebuild implements Runnable {
         next.seal(storage.files());
         for (int round = 0; round < ROUNDS_MAX; round++) {
             ChangedKeys changed = storage.takeChangedKeys();
-            if (changed.isOverflown()) {
-                throw new IllegalStateException("too much was written while the store was being rebuilt");
-            }
             try (Reading present = storage.read()) {
                 changed.copy(present, next);
             }
@@ -99,7 +103,10 @@ final class Rebuild implements Runnable {
                 break;
             }
         }
-        storage.finishRebuild(this, next);
+        // The last reader deletes the old files, which the writer must not wait for
+        try (Reading old = storage.read()) {
+            storage.finishRebuild(this, old, next);
+        }
     }
 
     /** From now on the new store is the storage's: after a failure it may be the one that counts. */

@@ -1,6 +1,7 @@
 package io.kvorum.storage.mapdb.allocation;
 
 import java.io.IOException;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Lock;
 import kotlin.collections.LongIterator;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +40,7 @@ public final class BlockStore implements StoreBinary {
     private final BlockAllocator allocator;
     private final FreeListDrain drain;
     private final BatchNodes batchNodes = new BatchNodes(this::write);
+    private final AtomicLong wasteChange = new AtomicLong();
     private volatile boolean savesSpace;
 
     /** The thread that is in {@link #inBatch}. Others may see a stale value, but never themselves. */
@@ -67,6 +69,11 @@ public final class BlockStore implements StoreBinary {
     /** The change, since the store was opened, in the free space that the bitmap tracks and MapDB does not; may be negative. Any thread. */
     public long freeBytesChange() {
         return bitmap.freeBytesChange();
+    }
+
+    /** The change in the {@link TreeWaste} since the store was opened. Any thread. */
+    public long wasteChange() {
+        return wasteChange.get();
     }
 
     /** Bytes that are reserved for the bitmap to grow into, and take no disk space yet. Any thread. */
@@ -120,13 +127,18 @@ public final class BlockStore implements StoreBinary {
     }
 
     private <R> void write(long recid, @Nullable R record, Serializer<R> serializer) {
+        DataOutput2 serialized = record == null ? null : SerializedRecords.of(record, serializer);
+        if (serialized == null) {
+            wasteChange.addAndGet(TreeWaste.INDEX_ENTRY_BYTES);
+        } else if (record instanceof BTreeMapJava.Node) {
+            wasteChange.addAndGet(TreeWaste.ofReplacing(store, recid, serialized));
+        }
         if (store.getTotalSize() <= SMALL_STORE_BYTES) {
-            store.update(recid, record, serializer);
+            store.update(recid, serialized, SerializedRecords.SERIALIZER);
             return;
         }
         allocator.saveSpace(savesSpace);
         drain.step();
-        DataOutput2 serialized = record == null ? null : SerializedRecords.of(record, serializer);
         Lock lock = internals.recordLock(recid);
         lock.lock();
         try {

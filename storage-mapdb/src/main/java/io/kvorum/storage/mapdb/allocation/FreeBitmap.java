@@ -80,8 +80,8 @@ final class FreeBitmap {
     }
 
     /** The free bytes in a range of whole words. */
-    int freeBytes(long start, long end) {
-        int bits = 0;
+    long freeBytes(long start, long end) {
+        long bits = 0;
         for (long at = start; at < end; at += WORD_SPAN) {
             bits += Long.bitCount(word(at));
         }

@@ -15,6 +15,7 @@ final class StoreInternals {
     private static final int SIZE_SHIFT = 48;
 
     private static final Method INDEX_OFFSET = method("recidToOffset", long.class);
+    private static final Method INDEX_ENTRIES = method("getMaxRecid");
     private static final Method DATA_TAIL = method("getDataTail");
     private static final Method ALLOCATE = method("allocateData", int.class, boolean.class);
     private static final Method ALLOCATE_SEGMENT = method("allocateNewPage");
@@ -56,6 +57,10 @@ final class StoreInternals {
     /** The address of a record's index entry. */
     long indexOffset(long recid) {
         return (long) invoke(INDEX_OFFSET, recid);
+    }
+
+    long indexEntries() {
+        return (long) invoke(INDEX_ENTRIES);
     }
 
     /** The address that {@link #append} returns next, or 0 if it starts a new segment. */

@@ -14,6 +14,7 @@ import java.util.List;
  * @param scrubBytesPerSecond how much of the data file is compared with its checksums beside everything else
  * @param valueFileThresholdBytes values of at least this size go to value files; 0 if none do
  * @param defragmentBytesMax memory for the keys of the rows that change during a defragmentation
+ * @param autoDefragment whether the storage starts a defragmentation by itself
  */
 public record StorageSettings(
         long journalBytesMax,
@@ -22,7 +23,8 @@ public record StorageSettings(
         long pageCacheBytes,
         long scrubBytesPerSecond,
         long valueFileThresholdBytes,
-        long defragmentBytesMax) {
+        long defragmentBytesMax,
+        boolean autoDefragment) {
     public static final ConfigKey<Long> JOURNAL_BYTES = ConfigKey.bytes(
             "journal-bytes",
             64L << 20,
@@ -76,6 +78,9 @@ public record StorageSettings(
             1L << 34,
             "Memory for the rows that change during a defragmentation, 80 bytes each; when it is full, the defragmentation fails");
 
+    public static final ConfigKey<Boolean> AUTO_DEFRAGMENT = ConfigKey.bool(
+            "auto-defragment", true, "Defragments the B+tree when deleted rows take as much of it as live rows");
+
     public static final List<ConfigKey<?>> KEYS = List.of(
             JOURNAL_BYTES,
             PINNED_BYTES_MAX,
@@ -83,7 +88,8 @@ public record StorageSettings(
             PAGE_CACHE_BYTES,
             SCRUB_BYTES_PER_SECOND,
             VALUE_FILE_THRESHOLD_BYTES,
-            DEFRAGMENT_BYTES_MAX);
+            DEFRAGMENT_BYTES_MAX,
+            AUTO_DEFRAGMENT);
 
     public static StorageSettings of(Config config) {
         return new StorageSettings(
@@ -93,6 +99,7 @@ public record StorageSettings(
                 config.get(PAGE_CACHE_BYTES),
                 config.get(SCRUB_BYTES_PER_SECOND),
                 config.get(VALUE_FILE_THRESHOLD_BYTES),
-                config.get(DEFRAGMENT_BYTES_MAX));
+                config.get(DEFRAGMENT_BYTES_MAX),
+                config.get(AUTO_DEFRAGMENT));
     }
 }

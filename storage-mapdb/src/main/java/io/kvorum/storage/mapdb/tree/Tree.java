@@ -75,6 +75,10 @@ public final class Tree {
         return keyspace;
     }
 
+    public BTreeMap<?, ?> map() {
+        return map;
+    }
+
     /** Returns the previous value, or null. */
     public Bytes put(Bytes key, Bytes value) {
         return map.put(key, value);

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class PageStoreTest {
     private static final int BYTES = 1 << 18;
     private static final StorageSettings SETTINGS =
-            new StorageSettings(1 << 20, 1 << 20, 1 << 20, 16 * Page.SIZE, 0, 0, 1 << 20);
+            new StorageSettings(1 << 20, 1 << 20, 1 << 20, 16 * Page.SIZE, 0, 0, 1 << 20, false);
 
     @TempDir
     Path directory;
@@ -121,7 +121,8 @@ final class PageStoreTest {
 
     /** Size of the journal's file when all pages of a store of {@code bytes} were written again and again. */
     private long journalAfter(long journalled, int bytes) throws IOException {
-        StorageSettings settings = new StorageSettings(64 << 20, 1 << 20, 1 << 20, 16 * Page.SIZE, 0, 0, 1 << 20);
+        StorageSettings settings =
+                new StorageSettings(64 << 20, 1 << 20, 1 << 20, 16 * Page.SIZE, 0, 0, 1 << 20, false);
         Path place = Files.createDirectory(directory.resolve("store-" + bytes));
         try (PageStore store = PageStore.create(files, place, settings, 1, onDamage)) {
             store.checkpoint();

@@ -1,0 +1,110 @@
+package io.kvorum.storage.mapdb;
+
+import io.kvorum.spi.runtime.Lane;
+import io.kvorum.spi.runtime.NodeRuntime;
+import java.time.Duration;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Counts the {@link Generation#wastedBytes waste} in a store that was opened or received, and starts a {@link Rebuild} when it is large. */
+final class AutoDefragmenter {
+    private static final Logger LOG = LoggerFactory.getLogger(AutoDefragmenter.class);
+    private static final Duration DELAY = Duration.ofSeconds(1);
+    private static final long RETRY_SECONDS_MIN = 15;
+    private static final long RETRY_SECONDS_MAX = 3_600;
+    private static final long WASTED_BYTES_MIN = 8L << 20;
+
+    /** Twice the free space below which a member rejects writes. */
+    private static final long RESERVE_BYTES = 128L << 20;
+
+    private final MapDbStorage storage;
+    private final NodeRuntime runtime;
+    private final Lane lane;
+    private final boolean enabled;
+    private final AtomicBoolean scheduled = new AtomicBoolean();
+    private long retrySeconds = RETRY_SECONDS_MIN;
+    private volatile boolean closed;
+
+    /** @param lane the one that runs rebuilds */
+    AutoDefragmenter(MapDbStorage storage, NodeRuntime runtime, Lane lane, boolean enabled) {
+        this.storage = storage;
+        this.runtime = runtime;
+        this.lane = lane;
+        this.enabled = enabled;
+    }
+
+    /**
+     * A rebuild normally writes no more than it frees. It starts earlier if the waste would soon take the space for the copy, but then
+     * only if it leaves the reserve.
+     */
+    static boolean isDue(long wasted, long copied, long free) {
+        long spare = free - copied - RESERVE_BYTES;
+        boolean lastChance = spare >= 0 && spare < wasted + RESERVE_BYTES;
+        return wasted >= Math.max(WASTED_BYTES_MIN, lastChance ? copied / 8 : copied);
+    }
+
+    /** Schedules a check unless one is pending. Any thread. */
+    void wake() {
+        if (!scheduled.get() && scheduled.compareAndSet(false, true)) {
+            runtime.schedule(lane, DELAY, this::check);
+        }
+    }
+
+    private synchronized void check() {
+        try {
+            requireOpen();
+            if (!storage.usable().isCounted()) {
+                storage.locked(current -> current.beginCount(this::requireOpen)).run();
+            }
+            Generation generation = storage.usable();
+            long wasted = generation.wastedBytes();
+            long copied = generation.rebuiltBytes(storage.factory().usesValueFiles());
+            if (enabled && isDue(wasted, copied, storage.space().bytes())) {
+                storage.rebuild(false).whenComplete((done, failure) -> onRebuilt(wasted, copied, failure));
+            } else {
+                scheduled.set(false);
+                if (!storage.usable().isCounted()) {
+                    wake(); // Another store was installed meanwhile.
+                }
+            }
+        } catch (RuntimeException failed) {
+            if (!closed) {
+                LOG.warn("cannot measure the unused space in the storage; retrying later: {}", failed.toString());
+                retryLater();
+            }
+        }
+    }
+
+    /** The rebuild has logged its failure. */
+    private void onRebuilt(long wasted, long copied, @Nullable Throwable failure) {
+        if (failure != null) {
+            retryLater();
+            return;
+        }
+        LOG.info("defragmented the storage: copied {} MiB to free {} MiB of deleted rows", copied >> 20, wasted >> 20);
+        retrySeconds = RETRY_SECONDS_MIN;
+        scheduled.set(false);
+    }
+
+    private void retryLater() {
+        runtime.schedule(lane, Duration.ofSeconds(retrySeconds), this::check);
+        retrySeconds = Math.min(RETRY_SECONDS_MAX, 2 * retrySeconds);
+    }
+
+    private void requireOpen() {
+        if (closed) {
+            throw new CancellationException();
+        }
+    }
+
+    /** Returns when no check is in progress and none will start. Must not be called with the writer lock. */
+    void close() {
+        closed = true;
+        synchronized (this) {
+            scheduled.set(true);
+        }
+    }
+}

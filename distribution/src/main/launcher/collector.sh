@@ -12,9 +12,10 @@ is_untuned() {
   )" = '-XX:+UseSerialGC -Xms20m -XX:MaxNewSize=48m -XX:MaxHeapFreeRatio=40 -XX:-ShrinkHeapInSteps ' ]
 }
 
-# Takes the member's arguments. The memory storage may fill two thirds of the heap, and G1 wastes up to half of that on large values.
-uses_memory_storage() {
-  case "$* -storage=$KVORUM_STORAGE -storage=$ETCD_STORAGE " in *-storage[=\ ]memory\ *) return 0 ;; esac
+# Takes the member's arguments, and prints the settings of all sources, roughly as NAME:VALUE.
+print_settings() {
+  printf '%s ' "$@" "storage=$KVORUM_STORAGE" "storage=$ETCD_STORAGE" \
+    "max-request-bytes=$KVORUM_MAX_REQUEST_BYTES" "max-request-bytes=$ETCD_MAX_REQUEST_BYTES" | tr '= ' '::'
   _kv_settings= _kv_previous=
   for _kv_option; do
     case $_kv_previous in -config-file | --config-file) _kv_settings=$_kv_option ;; esac
@@ -24,11 +25,15 @@ uses_memory_storage() {
   for _kv_settings in "$_kv_settings" "$KVORUM_CONFIG_FILE" "$ETCD_CONFIG_FILE" "$_kv_home/conf/defaults.yml"; do
     [ -e "$_kv_settings" ] || continue
     # A pipe can be read only once, so it may name any storage.
-    case $_kv_settings in /dev/stdin | /dev/fd/*) return 0 ;; esac
-    [ -f "$_kv_settings" ] || return 0
-    sed 's/#.*//' <"$_kv_settings" | tr -d " \t\r\n\"'" | grep -qi storage:memory && return
+    case $_kv_settings in /dev/stdin | /dev/fd/*) false ;; *) [ -f "$_kv_settings" ] ;; esac || { echo storage:memory && return; }
+    sed 's/#.*//' <"$_kv_settings" | tr -d " \t\r\n\"'"
   done
-  return 1
+}
+
+# G1 gives a value of over 2 MiB whole regions of 4 MiB, up to twice what the member's limits count for it. The memory storage may
+# fill two thirds of the heap, which leaves no room even for the gaps between smaller values.
+needs_tight_packing() {
+  print_settings "$@" | tr -d _ | grep -Eqi 'storage:memory|max-request-bytes:\+?([2-9][0-9]{6}|[0-9]{8}|0[xob]|[0-9.]+e\+?[0-9])'
 }
 
 # Asks a JVM for its cores, memory and heap, which also shows that it accepts G1's options. Some JVMs miss a container's memory limit.
@@ -65,5 +70,5 @@ g1_options() (
   _kv_g1=$(read_options '/^#G1:/!d; s/^#G1:[[:space:]]*//;')
   # Java 27 has renamed this option.
   [ "${_kv_version:-0}" -lt 27 ] || _kv_g1=$(printf '%s\n' "$_kv_g1" | sed 's/:InitiatingHeapOccupancyPercent=/:G1IHOP=/')
-  [ -n "$_kv_g1" ] && is_untuned && ! uses_memory_storage "$@" && has_room_for_g1 && printf '%s\n' "$_kv_g1"
+  [ -n "$_kv_g1" ] && is_untuned && ! needs_tight_packing "$@" && has_room_for_g1 && printf '%s\n' "$_kv_g1"
 )

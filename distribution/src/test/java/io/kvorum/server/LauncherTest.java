@@ -185,6 +185,43 @@ final class LauncherTest {
         assertThat(launch(0, room)).contains("-XX:+UseSerialGC");
     }
 
+    /** Under G1, a value of just over 2 MiB takes a region of 4 MiB. */
+    @ParameterizedTest
+    @CsvSource({
+        "--max-request-bytes=10485760, '', Serial",
+        "-max-request-bytes 2_100_000, '', Serial",
+        "--max-request-bytes=0xA00000, '', Serial",
+        "--name=a, 'max-request-bytes: 1.048576e+07', Serial",
+        "--name=a, '{\"max-request-bytes\": 33554432}', Serial",
+        "--max-request-bytes 1572864 --quota-backend-bytes=8589934592, '', G1",
+        "--name=a, 'max-request-bytes: 1572864\nelection-timeout: 5000 # max-request-bytes: 10485760', G1"
+    })
+    void largeRequestsKeepTheSerialCollector(String arguments, String settings, String collector) throws Exception {
+        Path file = Files.writeString(directory.resolve("settings.yml"), settings);
+        variables.put("ETCD_CONFIG_FILE", file.toString());
+
+        assertThat(launch(0, TWO_CORES + "-Xmx1g", arguments.split(" "))).contains("-XX:+Use" + collector + "GC");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"KVORUM_MAX_REQUEST_BYTES", "ETCD_MAX_REQUEST_BYTES"})
+    void aVariableMayAllowLargeRequests(String variable) throws Exception {
+        variables.put(variable, "10485760");
+
+        assertThat(launch(0, TWO_CORES + "-Xmx1g")).contains("-XX:+UseSerialGC");
+    }
+
+    /** By default, an allocation fails after three waits for native code, however much of the heap is free. */
+    @Test
+    void beforeJava22AnAllocationKeepsWaitingForNativeCode() throws Exception {
+        String flags = launch(0, TWO_CORES + "-Xmx1g");
+
+        assertThat(flags).contains("-XX:+UseG1GC");
+        assertThat(flags.contains("-XX:GCLockerRetryAllocationCount=" + Integer.MAX_VALUE))
+                .as(flags)
+                .isEqualTo(Runtime.version().feature() < 22);
+    }
+
     @Test
     void anOptionThatIsNotInUtf8IsPassedOn() throws Exception {
         Files.writeString(

@@ -97,11 +97,13 @@ class LocksAndElectionsTest {
     @Test
     void r366_whoGivesUpBeforeItsKeyIsThereLeavesNone() {
         lease(1, 600);
+        lease(2, 600);
+        lock(1, 2).get();
         ImpatientCall call = new ImpatientCall();
         world.begin(world.node(2).service(Lock.class)::lock, request(1), call);
         call.giveUp();
         world.run(Duration.ofSeconds(1));
-        assertThat(keys()).isEmpty();
+        assertThat(keys()).extracting(KeyValue::getKey).containsExactly(bytes("name/2"));
     }
 
     @Test

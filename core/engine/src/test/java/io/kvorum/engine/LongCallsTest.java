@@ -7,9 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kvorum.api.Election;
 import io.kvorum.api.KeepAliveStream;
-import io.kvorum.api.Kv;
 import io.kvorum.api.Lease;
-import io.kvorum.api.Lock;
 import io.kvorum.api.RequestContext;
 import io.kvorum.api.error.ErrorCode;
 import io.kvorum.api.etcdserverpb.AuthUserChangePasswordRequest;
@@ -19,11 +17,8 @@ import io.kvorum.api.etcdserverpb.LeaseGrantRequest;
 import io.kvorum.api.etcdserverpb.LeaseKeepAliveRequest;
 import io.kvorum.api.etcdserverpb.LeaseKeepAliveResponse;
 import io.kvorum.api.etcdserverpb.LeaseRevokeRequest;
-import io.kvorum.api.etcdserverpb.RangeRequest;
-import io.kvorum.api.v3electionpb.CampaignRequest;
 import io.kvorum.api.v3electionpb.LeaderRequest;
 import io.kvorum.api.v3electionpb.LeaderResponse;
-import io.kvorum.api.v3lockpb.LockRequest;
 import io.kvorum.spi.MemberId;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -48,11 +43,6 @@ class LongCallsTest {
     private final OutsideWorld world = new OutsideWorld();
     private final EngineWorld engines = world.engines;
     private final UsersWorld users = world.users;
-
-    enum Wait {
-        LOCK,
-        CAMPAIGN
-    }
 
     @ParameterizedTest
     @EnumSource
@@ -84,18 +74,18 @@ class LongCallsTest {
 
     @ParameterizedTest
     @EnumSource
-    void r366_aWaiterThatLosesItsPermissionFailsAndLeavesItsKeyToTheLease(Wait wait) {
+    void r366_aWaiterThatLosesItsPermissionFailsAndLeavesTheQueue(Wait wait) {
         enter(wait, 1, users.as("root"));
         EngineWorld.Answer<?> waiting = enter(wait, 2, users.as("local"));
 
         revokeRole();
 
         assertThatThrownBy(waiting::get).hasMessageContaining("permission denied");
-        assertThat(queue()).containsExactly("a/1", "a/2");
+        assertThat(queue()).containsExactly("a/1");
     }
 
     @Test
-    void r366_aWaiterWhoseUserIsDeletedLeavesItsKeyToTheLease() {
+    void r366_aWaiterWhoseUserIsDeletedLeavesTheQueue() {
         enter(Wait.LOCK, 1, users.as("root"));
         EngineWorld.Answer<?> waiting = enter(Wait.LOCK, 2, users.as("local"));
 
@@ -105,7 +95,7 @@ class LongCallsTest {
         engines.run(SECOND);
 
         assertThatThrownBy(waiting::get).hasMessageContaining("permission denied");
-        assertThat(queue()).containsExactly("a/1", "a/2");
+        assertThat(queue()).containsExactly("a/1");
     }
 
     @Test
@@ -143,19 +133,16 @@ class LongCallsTest {
 
     @ParameterizedTest
     @EnumSource
-    void r366_aWaiterCancelledAfterItsTokenHasExpiredLeavesTheKeyToItsRetry(Wait wait) {
+    void r366_aWaiterCancelledAfterItsTokenHasExpiredLeavesTheQueue(Wait wait) {
         enter(wait, 1, users.as("root"));
         ImpatientCall abandoned = impatient();
         enter(wait, 2, abandoned);
         engines.run(PAST_EXPIRY);
-        EngineWorld.Answer<?> retry = enterAt(2, wait, 2, users.as("local"));
 
         abandoned.giveUp();
         engines.run(SECOND);
-        revokeLease(1);
 
-        retry.get();
-        assertThat(queue()).containsExactly("a/2");
+        assertThat(queue()).containsExactly("a/1");
     }
 
     @ParameterizedTest
@@ -216,10 +203,10 @@ class LongCallsTest {
         assertThat(queue()).containsExactly("a/2");
     }
 
-    /** Its key would lead for as long as the client renews the lease. Step 2 reads the older keys, and step 4 its own. */
+    /** A repeat on another member may have won with the key. Step 2 reads the older keys, and step 4 its own. */
     @ParameterizedTest
     @ValueSource(ints = {1, 3})
-    void r371_aCampaignWhoseReadFailsDeletesItsKey(int stepsBefore) {
+    void r371_aCampaignWhoseReadFailsLeavesTheOldestKeyToItsRetry(int stepsBefore) {
         enter(Wait.CAMPAIGN, 1, users.as("root"));
         Deque<Runnable> steps = new ArrayDeque<>();
         EngineWorld.Answer<?> failed = enter(Wait.CAMPAIGN, 2, stepwise(steps));
@@ -237,11 +224,12 @@ class LongCallsTest {
         runSteps(steps);
 
         assertThatThrownBy(failed::get).hasMessage(ErrorCode.TIMEOUT.text());
-        assertThat(queue()).isEmpty();
+        assertThat(queue()).containsExactly("a/2");
+        enterAt(2, Wait.CAMPAIGN, 2, users.as("local")).get();
     }
 
     @Test
-    void r366_anOutsideUserWhoseIdentityExpiresLeavesItsKeyToTheLease() {
+    void r366_anOutsideUserWhoseIdentityExpiresLeavesTheQueue() {
         world.withAuthenticators();
         enter(Wait.LOCK, 1, users.as("root"));
         EngineWorld.Answer<?> waiting = enter(Wait.LOCK, 2, world.alice());
@@ -250,7 +238,7 @@ class LongCallsTest {
         engines.run(OutsideWorld.LIFETIME.plus(SECOND));
 
         assertThatThrownBy(waiting::get).hasMessageContaining("expired");
-        assertThat(queue()).containsExactly("a/1", "a/2");
+        assertThat(queue()).containsExactly("a/1");
     }
 
     @Test
@@ -361,21 +349,7 @@ class LongCallsTest {
     }
 
     private EngineWorld.Answer<?> enterAt(long member, Wait wait, long lease, RequestContext caller) {
-        EngineWorld.Answer<?> answer = wait == Wait.LOCK
-                ? engines.begin(
-                        engines.node(member).service(Lock.class)::lock,
-                        LockRequest.newBuilder()
-                                .setName(bytes("a"))
-                                .setLease(lease)
-                                .build(),
-                        caller)
-                : engines.begin(
-                        engines.node(member).service(Election.class)::campaign,
-                        CampaignRequest.newBuilder()
-                                .setName(bytes("a"))
-                                .setLease(lease)
-                                .build(),
-                        caller);
+        EngineWorld.Answer<?> answer = wait.begin(engines, member, lease, caller);
         engines.run(SECOND);
         return answer;
     }
@@ -405,12 +379,6 @@ class LongCallsTest {
     }
 
     private List<String> queue() {
-        RangeRequest all = RangeRequest.newBuilder()
-                .setKey(bytes("a/"))
-                .setRangeEnd(bytes("a0"))
-                .build();
-        return engines.call(world.service(Kv.class)::range, all, users.as("root")).toMessage().getKvsList().stream()
-                .map(pair -> pair.getKey().toStringUtf8())
-                .toList();
+        return Wait.queue(engines, users.as("root"));
     }
 }

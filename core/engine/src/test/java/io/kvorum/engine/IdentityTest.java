@@ -192,7 +192,7 @@ class IdentityTest {
         };
     }
 
-    private static UsersWorld withSignedTokens() {
+    static UsersWorld withSignedTokens() {
         Authentication signed = new Authentication(4, new TokenScheme.Signed(new ReadableTokens()), false);
         return new UsersWorld(EngineWorld.of(1, config -> EngineWorld.withAuthentication(config, signed)));
     }

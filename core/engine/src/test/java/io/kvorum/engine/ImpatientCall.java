@@ -2,11 +2,13 @@ package io.kvorum.engine;
 
 import io.kvorum.api.CancelActions;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 
 /** A call that its client can give up. */
 final class ImpatientCall extends PlainCall {
     private final CancelActions actions = new CancelActions();
     private final Optional<String> token;
+    private Executor home = Runnable::run;
 
     ImpatientCall() {
         this(Optional.empty());
@@ -14,6 +16,16 @@ final class ImpatientCall extends PlainCall {
 
     ImpatientCall(Optional<String> token) {
         this.token = token;
+    }
+
+    ImpatientCall(Executor home) {
+        this();
+        this.home = home;
+    }
+
+    @Override
+    public Executor homeExecutor() {
+        return home;
     }
 
     @Override

@@ -289,7 +289,7 @@ public final class Proposals implements Component {
     }
 
     private boolean isAwaited(RequestContext context) {
-        return !context.cancelled()
+        return !(context instanceof Abandonable write ? write.abandoned() : context.cancelled())
                 && (context.deadlineNanos() == RequestContext.NO_DEADLINE
                         || context.deadlineNanos() - runtime.clock().nanoseconds() > 0);
     }
@@ -427,8 +427,12 @@ public final class Proposals implements Component {
         for (int left = parked.size(); left > 0; left--) {
             Long next = parked.poll();
             Pending<?, ?> pending = next == null ? null : table.peek(next);
-            if (pending != null && pending.unpark().isPresent()) {
+            Optional<ErrorCode> timeoutError = pending == null ? Optional.empty() : pending.unpark();
+            if (timeoutError.isPresent() && isAwaited(pending.context())) {
                 hand(pending);
+            } else {
+                // A client that has given up may have written again since.
+                timeoutError.ifPresent(error -> refuse(next, error.exception()));
             }
         }
     }

@@ -17,6 +17,9 @@ public final class KnownCaller {
     /** The prefix of the local users that services act as. No credential identifies one of them. */
     private static final String SERVICE_PREFIX = "kvorum-service/";
 
+    /** The member itself, which needs no permission. */
+    public static final KnownCaller MEMBER = new KnownCaller(Caller.INTERNAL, null, Long.MAX_VALUE);
+
     /** A context that may carry a known caller. */
     public interface Carrier {
         /** Null if the context's credential identifies the caller. */
@@ -135,7 +138,7 @@ public final class KnownCaller {
         if (isRevoked(view) || expiresMilliseconds <= nowMilliseconds) {
             throw ErrorCode.INVALID_AUTH_TOKEN.exception();
         }
-        return new Caller(caller.user(), view.revision(), caller.outsideRoles());
+        return this == MEMBER ? caller : new Caller(caller.user(), view.revision(), caller.outsideRoles());
     }
 
     boolean isRevoked(AuthView view) {

@@ -29,6 +29,7 @@ final class Candidate {
     private final Reply<Place> reply;
     private Registration registration = () -> {};
     private KeyWatch older;
+    private long ownLease;
     private ByteString key;
     private Place place;
     private boolean over;
@@ -36,7 +37,7 @@ final class Candidate {
     /**
      * What was won.
      *
-     * @param header of the transaction that made or found the key (R374)
+     * @param header of the transaction that made or found the key (R374), or of the last read of a lock that has waited (R362)
      * @param revision at which the key was created
      * @param waited whether there was an older key
      */
@@ -47,7 +48,7 @@ final class Candidate {
      *
      * @param known the context of the steps, which outlives the token of the call
      * @param proposal the value of the key, which an existing one gets as well (R371); without one the key is left as it is
-     * @param reply gets the place when no older key is left; the key is deleted if the call fails before
+     * @param reply gets the place when no older key is left; the key is deleted if the call fails before, unless it is the oldest
      */
     Candidate(
             QueueKeys keys,
@@ -68,13 +69,16 @@ final class Candidate {
     /** @param lease the caller's, or 0 */
     void enter(long lease) {
         registration = call.onCancel(() -> call.homeExecutor().execute(this::cancelled));
-        if (over) {
+        if (call.cancelled()) {
             return;
         }
         if (lease != 0) {
             enterWith(lease);
         } else {
-            keys.grant(caller, next(granted -> enterWith(granted.getID())));
+            keys.grant(caller, next(granted -> {
+                ownLease = granted.getID();
+                enterWith(ownLease);
+            }));
         }
     }
 
@@ -82,7 +86,7 @@ final class Candidate {
         key = QueueKeys.key(name, lease);
         // Also if the call ends meanwhile: the key is there then, and must go (R366).
         keys.enter(
-                caller,
+                new EntryContext(caller, call),
                 name,
                 key,
                 proposal.orElse(ByteString.EMPTY),
@@ -118,7 +122,7 @@ final class Candidate {
         } else if (place.waited()) {
             awaitOlder();
         } else {
-            win();
+            win(place.header());
         }
     }
 
@@ -126,25 +130,29 @@ final class Candidate {
         return answer.getResponses(1).getResponseRange().getKvs(0).getCreateRevision();
     }
 
-    private void win() {
+    private void win(ResponseHeader confirmed) {
         end();
-        reply.complete(place);
+        reply.complete(
+                proposal.isPresent()
+                        ? place
+                        : new Place(confirmed, key, place.revision(), place.lease(), place.waited()));
     }
 
     private void leave() {
-        // Otherwise the key would block the queue once it is first.
-        keys.leave(cleanup, place, Reply.of(left -> {}, unanswered -> {}));
+        if (ownLease != 0) {
+            // No other call knows this lease, so its key may go even if it is the oldest.
+            keys.revoke(cleanup, ownLease);
+        } else if (place != null && place.waited()) {
+            keys.withdraw(cleanup, name, place);
+        }
     }
 
     private void awaitOlder() {
         keys.newestBefore(caller, name, place.revision(), next(answer -> {
             RangeResponse found = answer.toMessage();
-            if (found.getKvsCount() == 0 && proposal.isPresent()) {
-                // A campaign that fails even here deletes its key. A lock makes this read afterwards, as in etcd
-                // (R362).
-                keys.confirm(caller, place, Errors.NOT_LEADER, next(header -> win()));
-            } else if (found.getKvsCount() == 0) {
-                win();
+            if (found.getKvsCount() == 0) {
+                String lost = proposal.isPresent() ? Errors.NOT_LEADER : ErrorCode.SESSION_EXPIRED.text();
+                keys.confirm(caller, place, lost, next(this::win));
             } else {
                 older = new KeyWatch(call.homeExecutor(), this::changed, this::fail, () -> true);
                 older.open(
@@ -173,9 +181,7 @@ final class Candidate {
             return;
         }
         end();
-        if (place != null) {
-            leave();
-        }
+        leave();
         reply.fail(failure);
     }
 

@@ -27,17 +27,15 @@ public final class ElectionService implements Election {
     private static final String LEADER_MISSING = "\"leader\" field must be provided";
 
     private final QueueKeys keys;
-    private final QueueAccess access;
 
     public ElectionService(Kv kv, Lease lease, Watch watch, QueueAccess access) {
-        this.keys = new QueueKeys(kv, lease, watch);
-        this.access = access;
+        this.keys = new QueueKeys(kv, lease, watch, access);
     }
 
     @Override
     public void campaign(RequestContext context, CampaignRequest request, Reply<CampaignResponse> reply) {
         Reply<CampaignResponse> answer = Errors.plain(reply);
-        access.authenticate(context, answer, known -> enter(context, known, request, answer));
+        keys.access().authenticate(context, answer, known -> enter(context, known, request, answer));
     }
 
     private void enter(
@@ -145,6 +143,7 @@ public final class ElectionService implements Election {
     @Override
     public void observe(RequestContext context, LeaderRequest request, Sink<LeaderResponse> sink) {
         Reply<?> refusal = Errors.plain(Refusals.of(sink));
-        access.authenticate(context, refusal, known -> new Observer(keys, known, request.getName(), sink).start());
+        keys.access()
+                .authenticate(context, refusal, known -> new Observer(keys, known, request.getName(), sink).start());
     }
 }

@@ -20,17 +20,15 @@ import java.util.Optional;
 /** Locks (R360-R368). */
 public final class LockService implements Lock {
     private final QueueKeys keys;
-    private final QueueAccess access;
 
     public LockService(Kv kv, Lease lease, Watch watch, QueueAccess access) {
-        this.keys = new QueueKeys(kv, lease, watch);
-        this.access = access;
+        this.keys = new QueueKeys(kv, lease, watch, access);
     }
 
     @Override
     public void lock(RequestContext context, LockRequest request, Reply<LockResponse> reply) {
         Reply<LockResponse> answer = Errors.plain(reply);
-        access.authenticate(context, answer, known -> enter(context, known, request, answer));
+        keys.access().authenticate(context, answer, known -> enter(context, known, request, answer));
     }
 
     private void enter(RequestContext context, RequestContext known, LockRequest request, Reply<LockResponse> answer) {
@@ -40,13 +38,7 @@ public final class LockService implements Lock {
                         known,
                         request.getName(),
                         Optional.empty(),
-                        Reply.of(
-                                place -> keys.confirm(
-                                        known,
-                                        place,
-                                        "mutex: session is expired",
-                                        answer.from(header -> locked(header, place.key()))),
-                                answer::fail))
+                        answer.from(place -> locked(place.header(), place.key())))
                 .enter(request.getLease());
     }
 

@@ -14,6 +14,7 @@ import io.kvorum.api.etcdserverpb.Compare.CompareTarget;
 import io.kvorum.api.etcdserverpb.DeleteRangeRequest;
 import io.kvorum.api.etcdserverpb.LeaseGrantRequest;
 import io.kvorum.api.etcdserverpb.LeaseGrantResponse;
+import io.kvorum.api.etcdserverpb.LeaseRevokeRequest;
 import io.kvorum.api.etcdserverpb.PutRequest;
 import io.kvorum.api.etcdserverpb.RangeRequest;
 import io.kvorum.api.etcdserverpb.RangeRequest.SortOrder;
@@ -25,7 +26,7 @@ import io.kvorum.api.etcdserverpb.TxnRequest;
 import java.util.function.Consumer;
 
 /** The keys of those who want a lock or to lead: {@code <name>/<lease in hex>} (R361, R370), and what is done with them. */
-record QueueKeys(Kv kv, Lease lease, Watch watch) {
+record QueueKeys(Kv kv, Lease lease, Watch watch, QueueAccess access) {
     private static final ByteString SLASH = ByteString.copyFromUtf8("/");
     private static final ByteString AFTER_SLASH = ByteString.copyFromUtf8("0");
     private static final long LEASE_SECONDS = 60;
@@ -47,6 +48,11 @@ record QueueKeys(Kv kv, Lease lease, Watch watch) {
     /** Grants a lease for a caller without one; nobody renews it (R365). */
     void grant(RequestContext caller, Reply<LeaseGrantResponse> reply) {
         lease.grant(caller, LeaseGrantRequest.newBuilder().setTTL(LEASE_SECONDS).build(), reply);
+    }
+
+    /** Revokes a lease, which deletes its key. A put that is still on its way then fails. */
+    void revoke(RequestContext caller, long id) {
+        lease.revoke(caller, LeaseRevokeRequest.newBuilder().setID(id).build(), Reply.of(done -> {}, failed -> {}));
     }
 
     /** Makes the key, or reads it if it exists; and reads the oldest of the name, without its value. */
@@ -82,13 +88,31 @@ record QueueKeys(Kv kv, Lease lease, Watch watch) {
 
     /** Deletes the key if the place is still the caller's. */
     void leave(RequestContext caller, Candidate.Place place, Reply<TxnAnswer> reply) {
+        kv.txn(caller, deletion(place), reply);
+    }
+
+    /**
+     * Deletes a waiter's key unless it is the oldest under the name. A winner's key is the oldest and stays so, and any other call with
+     * the same lease may have won with this key.
+     */
+    void withdraw(RequestContext caller, ByteString name, Candidate.Place place) {
+        Compare.Builder noneOlder = created(from(name), place.revision() - 1).toBuilder()
+                .setRangeEnd(to(name))
+                .setResult(CompareResult.GREATER);
+        TxnRequest request = TxnRequest.newBuilder()
+                .addCompare(noneOlder)
+                .addFailure(RequestOp.newBuilder().setRequestTxn(deletion(place)))
+                .build();
+        kv.txn(caller, request, Reply.of(done -> {}, failed -> {}));
+    }
+
+    private static TxnRequest deletion(Candidate.Place place) {
         DeleteRangeRequest delete =
                 DeleteRangeRequest.newBuilder().setKey(place.key()).build();
-        TxnRequest request = TxnRequest.newBuilder()
+        return TxnRequest.newBuilder()
                 .addCompare(created(place.key(), place.revision()))
                 .addSuccess(RequestOp.newBuilder().setRequestDeleteRange(delete))
                 .build();
-        kv.txn(caller, request, reply);
     }
 
     /** Fails with a text if the key was deleted during the wait: with its lease, or by another call that shares it. */
@@ -100,13 +124,12 @@ record QueueKeys(Kv kv, Lease lease, Watch watch) {
         Consumer<RangeAnswer> check = answer -> {
             RangeResponse found = answer.toMessage();
             if (found.getKvsCount() > 0 && found.getKvs(0).getCreateRevision() == place.revision()) {
-                reply.complete(found.getHeader());
+                access.requireWrite(caller, place.key(), found.getHeader(), reply);
             } else {
                 reply.fail(Errors.withText(lost));
             }
         };
-        kv.range(
-                caller.detached(), RangeRequest.newBuilder().setKey(place.key()).build(), Reply.of(check, reply::fail));
+        kv.range(caller, RangeRequest.newBuilder().setKey(place.key()).build(), Reply.of(check, reply::fail));
     }
 
     /** Reads the newest key that is older than a place, without its value. */

@@ -20,7 +20,7 @@ public final class ElectionCalls {
     }
 
     /**
-     * Waits until the caller is elected. There is no timeout unless {@link EtcdClient#within} sets one. As with etcd, the call also
+     * Waits until the caller is elected. There is no timeout unless {@link EtcdClient#within} sets one. With etcd, the call also
      * succeeds if the caller's lease has expired while it waited; {@link io.kvorum.client.recipe.LeaderElection} checks for that.
      */
     public CampaignResponse campaign(CampaignRequest request) {

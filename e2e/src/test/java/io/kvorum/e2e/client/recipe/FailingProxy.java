@@ -1,6 +1,7 @@
 package io.kvorum.e2e.client.recipe;
 
 import com.google.protobuf.Empty;
+import com.google.protobuf.InvalidProtocolBufferException;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
 import io.grpc.HandlerRegistry;
@@ -14,14 +15,20 @@ import io.grpc.Status;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.NettyServerBuilder;
 import io.grpc.protobuf.ProtoUtils;
+import io.grpc.stub.ClientCalls;
 import io.kvorum.api.error.ErrorCode;
+import io.kvorum.api.etcdserverpb.RequestOp;
+import io.kvorum.api.etcdserverpb.TxnRequest;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +42,7 @@ final class FailingProxy implements AutoCloseable {
     private final Set<Relay> open = ConcurrentHashMap.newKeySet();
     private final Set<String> watchRequests = ConcurrentHashMap.newKeySet();
     private final AtomicInteger failures = new AtomicInteger();
+    private final Queue<CompletableFuture<Runnable>> withheld = new ConcurrentLinkedQueue<>();
     private volatile Optional<Status> error = Optional.empty();
 
     FailingProxy(String endpoint) throws IOException {
@@ -70,6 +78,13 @@ final class FailingProxy implements AutoCloseable {
 
     void repair() {
         error = Optional.empty();
+    }
+
+    /** Keeps the next transaction with a put from the member, and never responds to it. The result passes it on. */
+    CompletableFuture<Runnable> withholdNextWrite() {
+        CompletableFuture<Runnable> write = new CompletableFuture<>();
+        withheld.add(write);
+        return write;
     }
 
     /** Whether a watch request has contained this text. */
@@ -126,7 +141,23 @@ final class FailingProxy implements AutoCloseable {
             if (incoming.getMethodDescriptor().getFullMethodName().endsWith("/Watch")) {
                 watchRequests.add(new String(request.toByteArray(), StandardCharsets.ISO_8859_1));
             }
+            CompletableFuture<Runnable> write = puts(request) ? withheld.poll() : null;
+            if (write != null) {
+                onCancel();
+                write.complete(() -> ClientCalls.blockingUnaryCall(
+                        member, incoming.getMethodDescriptor(), CallOptions.DEFAULT, request));
+            }
             unlessEnded(() -> outgoing.sendMessage(request));
+        }
+
+        private boolean puts(Empty request) {
+            try {
+                return incoming.getMethodDescriptor().getFullMethodName().endsWith("/Txn")
+                        && TxnRequest.parseFrom(request.toByteString()).getSuccessList().stream()
+                                .anyMatch(RequestOp::hasRequestPut);
+            } catch (InvalidProtocolBufferException malformed) {
+                throw new AssertionError(malformed);
+            }
         }
 
         @Override

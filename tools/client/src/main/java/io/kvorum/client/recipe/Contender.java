@@ -180,7 +180,7 @@ final class Contender {
 
     private void leave() {
         if (ticket != null) {
-            ticket.leave();
+            ticket.giveUp();
         }
     }
 

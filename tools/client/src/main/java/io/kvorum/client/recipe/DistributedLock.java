@@ -76,7 +76,7 @@ public final class DistributedLock {
 
     /**
      * Like {@link #lock()}, but with the caller's lease, which closing the ownership does not revoke. A lease can have only one place in the
-     * queue of each lock.
+     * queue of each lock. If an exception has a suppressed {@code EtcdException}, the key may remain in the queue; revoke the lease.
      *
      * @throws LeaseLostException if the lease is lost before the lock is acquired
      * @throws IllegalStateException if the lease already holds this lock or waits for it

@@ -2,6 +2,8 @@ package io.kvorum.client.recipe;
 
 import com.google.protobuf.ByteString;
 import io.kvorum.api.error.ErrorCode;
+import io.kvorum.api.error.Retry;
+import io.kvorum.api.error.StatusCode;
 import io.kvorum.api.etcdserverpb.Compare;
 import io.kvorum.api.etcdserverpb.DeleteRangeRequest;
 import io.kvorum.api.etcdserverpb.PutRequest;
@@ -29,8 +31,8 @@ final class Ticket {
     /** 0 until the key is known to exist. */
     private volatile long createRevision;
 
-    private volatile boolean attempted;
-    private volatile boolean usedByAnother;
+    /** The puts of the key whose outcome is unknown. Each of them may still be applied. */
+    private int unanswered;
 
     /**
      * @param own this ticket's key, with the header of the read
@@ -78,6 +80,10 @@ final class Ticket {
         if (createRevision != 0) {
             return;
         }
+        // After a lost response, an older key of this lease could not be told from this ticket's.
+        if (!ownsLease && unanswered == 0 && confirm().isEmpty()) {
+            throw usedByAnother();
+        }
         TxnRequest request = TxnRequest.newBuilder()
                 .addCompare(unchanged())
                 .addSuccess(RequestOp.newBuilder()
@@ -87,22 +93,33 @@ final class Ticket {
                                 .setLease(lease.id())))
                 .addFailure(readOwnKey())
                 .build();
-        boolean firstAttempt = !attempted;
-        attempted = true;
         TxnResponse response;
         try {
             response = client.kv().txn(request);
         } catch (EtcdException failure) {
+            unanswered += failure.retry() == Retry.UNKNOWN_OUTCOME ? 1 : 0;
             throw failure.is(ErrorCode.LEASE_NOT_FOUND) ? lost() : failure;
         }
-        if (!response.getSucceeded() && !ownsLease && firstAttempt) {
-            usedByAnother = true;
-            throw new IllegalStateException(
-                    key.toStringUtf8() + " already exists: a lease can hold only one place in a queue");
+        if (response.getSucceeded()) {
+            createRevision = response.getHeader().getRevision();
+        } else if (ownsLease || unanswered > 0) {
+            adopt(response.getResponses(0).getResponseRange());
+        } else {
+            throw usedByAnother();
         }
-        createRevision = response.getSucceeded()
-                ? response.getHeader().getRevision()
-                : response.getResponses(0).getResponseRange().getKvs(0).getCreateRevision();
+    }
+
+    /** Takes the key, if the read has found it, as the result of one unanswered put. */
+    private void adopt(RangeResponse found) {
+        if (found.getKvsCount() > 0) {
+            createRevision = found.getKvs(0).getCreateRevision();
+            unanswered--;
+        }
+    }
+
+    private IllegalStateException usedByAnother() {
+        return new IllegalStateException(
+                key.toStringUtf8() + " already exists: a lease can hold only one place in a queue");
     }
 
     private RequestOp.Builder readOwnKey() {
@@ -148,8 +165,17 @@ final class Ticket {
     void leave() {
         if (ownsLease) {
             Leases.revoke(client, lease, queue.ttl());
-        } else if (attempted && !usedByAnother) {
+        } else if (createRevision != 0 || unanswered > 0) {
             Retries.cleanUp(client, queue.ttl(), this::deleteKey);
+        }
+    }
+
+    /** Like {@link #leave}, for a waiter. It also throws if the key may still be created with the caller's lease. */
+    void giveUp() {
+        leave();
+        if (!ownsLease && unanswered > 0) {
+            String text = key.toStringUtf8() + " may still be created, and would block the queue; revoke its lease";
+            throw new EtcdException(StatusCode.UNKNOWN, text, Retry.UNKNOWN_OUTCOME, null);
         }
     }
 
@@ -176,11 +202,14 @@ final class Ticket {
         return true;
     }
 
+    /** The deletion is conditional, because it may be applied after a later acquisition with the same lease. */
     private void deleteKey(EtcdClient limited) {
-        // Without a create revision, the put may or may not have been applied.
+        if (createRevision == 0) {
+            adopt(limited.kv().range(readOwnKey().getRequestRange()));
+        }
         limited.kv()
                 .txn(TxnRequest.newBuilder()
-                        .addAllCompare(createRevision == 0 ? List.of() : List.of(unchanged()))
+                        .addCompare(unchanged())
                         .addSuccess(RequestOp.newBuilder()
                                 .setRequestDeleteRange(
                                         DeleteRangeRequest.newBuilder().setKey(key)))

@@ -1,5 +1,6 @@
 package io.kvorum.simulation;
 
+import io.kvorum.simulation.client.Abandonment;
 import io.kvorum.simulation.client.FirstUsers;
 import io.kvorum.simulation.client.SimulatedAdministrator;
 import io.kvorum.simulation.client.SimulatedCaretaker;
@@ -17,6 +18,7 @@ import io.kvorum.simulation.history.HistoryCheck;
 import io.kvorum.simulation.history.Hold;
 import io.kvorum.simulation.history.LeaseHistory;
 import io.kvorum.simulation.history.Observation;
+import io.kvorum.simulation.history.QueueCheck;
 import io.kvorum.simulation.history.TrueChange;
 import io.kvorum.simulation.history.WatchCheck;
 import io.kvorum.simulation.invariant.AccessHistory;
@@ -48,6 +50,7 @@ final class Population {
     private final List<SimulatedContender> candidates = new ArrayList<>();
     private final SimulatedCompactor compactor;
     private final FirstUsers users;
+    private final Abandonment abandonment;
     private final boolean withUsers;
     private final boolean quiet;
     private final SimulatedAdministrator administrator;
@@ -65,6 +68,8 @@ final class Population {
         this.withUsers = withUsers;
         quiet = clientPauseMilliseconds >= QUIET_PAUSE_MILLISECONDS;
         users = FirstUsers.of(simulation, List.of("c0", "c1", "c2", "c3", "reader"));
+        abandonment = new Abandonment(simulation);
+        users.all().forEach(user -> user.abandonWith(abandonment));
         for (SimulatedUser user : users.others()) {
             boolean readsOnly = user.name().equals("reader");
             clients.add(new SimulatedClient(simulation, fleet, user, clientPauseMilliseconds, readsOnly));
@@ -83,7 +88,7 @@ final class Population {
         eavesdropper = new SimulatedEavesdropper(simulation, fleet, users.others());
         caretaker = new SimulatedCaretaker(simulation, fleet, users.root());
         streamReader = new SimulatedStreamReader(simulation, fleet, users.watcher());
-        oldClient = new SimulatedOldClient(simulation, fleet);
+        oldClient = new SimulatedOldClient(simulation, fleet, abandonment);
     }
 
     FirstUsers users() {
@@ -91,6 +96,7 @@ final class Population {
     }
 
     void start() {
+        abandonment.start();
         clients.forEach(SimulatedClient::start);
         watchers.forEach(SimulatedWatcher::start);
         if (quiet) {
@@ -123,6 +129,7 @@ final class Population {
 
     /** Nobody begins anything new; watchers go on watching. */
     void stop() {
+        abandonment.stop();
         clients.forEach(SimulatedClient::stop);
         holders.forEach(SimulatedLeaseHolder::stop);
         repeaters.forEach(SimulatedRepeater::stop);
@@ -177,6 +184,8 @@ final class Population {
         });
         Hold.judge("lock", holdsOf(lockers)).forEach(violations::add);
         Hold.judge("office", holdsOf(candidates)).forEach(violations::add);
+        QueueCheck.judge("lock", truth).forEach(violations::add);
+        QueueCheck.judge("office", truth).forEach(violations::add);
         caretaker.violations().forEach(violations::add);
         oldClient.violations().forEach(violations::add);
         judgeRights(truth, accesses).forEach(violations::add);
@@ -238,6 +247,7 @@ final class Population {
             coverage.add("renewals of leases", holder.renewals());
         }
         repeaters.forEach(repeater -> coverage.add("writes that were sent again", repeater.repetitions()));
+        coverage.add("calls abandoned", abandonment.abandoned());
         coverage.add("streamed reads", streamReader.streams());
         coverage.add("compactions", compactor.compactions());
         coverage.add("changes of users and roles", administrator.changes());

@@ -54,6 +54,7 @@ class ClusterSimulationTest {
 
     private static final List<String> REACHED = List.of(
             "bookmarks",
+            "calls abandoned",
             "changes of users and roles",
             "compactions",
             "elections",

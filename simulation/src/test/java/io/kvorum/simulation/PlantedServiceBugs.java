@@ -95,6 +95,12 @@ final class PlantedServiceBugs {
                                 .withServices(services -> services.withService(Lock.class, PlantedServiceBugs::lonely)),
                         20),
                 PlantedBugs.bug(
+                        "a cancelled Lock call deletes its key even if it is the oldest",
+                        DefaultParts.raft()
+                                .withServices(services ->
+                                        services.withService(Lock.class, PlantedServiceBugs::unlockingOnCancel)),
+                        20),
+                PlantedBugs.bug(
                         "a transaction does not look at its guards",
                         DefaultParts.raft()
                                 .withServices(services -> services.withService(Kv.class, kv -> new KvBetween(kv) {
@@ -119,6 +125,28 @@ final class PlantedServiceBugs {
             public void lock(RequestContext context, LockRequest request, Reply<LockResponse> reply) {
                 ByteString name = request.getName().concat(ByteString.copyFromUtf8("/" + request.getLease()));
                 lock.lock(context, request.toBuilder().setName(name).build(), reply);
+            }
+
+            @Override
+            public void unlock(RequestContext context, UnlockRequest request, Reply<UnlockResponse> reply) {
+                lock.unlock(context, request, reply);
+            }
+        };
+    }
+
+    private static Lock unlockingOnCancel(Lock lock) {
+        return new Lock() {
+            @Override
+            public void lock(RequestContext context, LockRequest request, Reply<LockResponse> reply) {
+                UnlockRequest cleanUp = UnlockRequest.newBuilder()
+                        .setKey(ByteString.copyFromUtf8("lock/" + Long.toString(request.getLease(), 16)))
+                        .build();
+                lock.lock(context, request, Reply.of(reply::complete, failure -> {
+                    if (context.cancelled()) {
+                        lock.unlock(context.detached(), cleanUp, Reply.of(done -> {}, failed -> {}));
+                    }
+                    reply.fail(failure);
+                }));
             }
 
             @Override

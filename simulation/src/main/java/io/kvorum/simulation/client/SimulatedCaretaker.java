@@ -80,7 +80,7 @@ public final class SimulatedCaretaker extends SimulatedVisitor {
     void visit(SimulatedNode node) {
         switch (random.nextInt(16)) {
             case 0 -> ask(node, DefragmentRequest.getDefaultInstance(), () -> defragmentations++);
-            case 1 -> root.enter(node, context -> new Backup().begin(node, context));
+            case 1 -> root.enterBriefly(node, context -> new Backup().begin(node, context));
             case 2 -> {
                 SimulatedNode heir =
                         fleet.nodes().get(random.nextInt(fleet.nodes().size()));

@@ -3,6 +3,8 @@ package io.kvorum.simulation.client;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.kvorum.api.Reply;
+import io.kvorum.api.error.KvorumException;
+import io.kvorum.api.error.Retry;
 import io.kvorum.api.etcdserverpb.LeaseGrantRequest;
 import io.kvorum.api.etcdserverpb.LeaseGrantResponse;
 import io.kvorum.api.v3electionpb.CampaignRequest;
@@ -30,11 +32,13 @@ import java.util.random.RandomGenerator;
 
 /**
  * Wants what only one can have, a lock or an office, by a lease; has it for a while and gives it up, or lets the lease run out;
- * again and again.
+ * again and again. It repeats a call that has failed with the same lease, at any member, and sometimes does so while it is the holder.
  */
 public final class SimulatedContender {
     private static final int PAUSE_MILLISECONDS_MAX = 1_000;
     private static final int LIFETIME_SECONDS_MAX = 5;
+    private static final int REPEAT_PAUSE_MILLISECONDS_MAX = 20;
+    private static final int HOLDER_REPEATS_MAX = 3;
 
     private final Simulation simulation;
     private final Fleet fleet;
@@ -113,16 +117,31 @@ public final class SimulatedContender {
         ask(request, (LeaseGrantResponse lease) -> {
             long end = LeaseHistory.earliestEnd(
                     asked, Duration.ofSeconds(lease.getTTL()).toNanos());
-            int present = life;
-            ask(wish.apply(lease.getID()), (Message answer) -> {
-                if (present == life) {
-                    Hold hold = new Hold(simulation.nanoseconds(), end);
-                    holds.add(hold);
-                    goOn(hold, new ArrayDeque<>(rest.apply(answer)));
-                }
-            });
+            acquire(wish.apply(lease.getID()), end, life);
         });
         simulation.after(Duration.ofSeconds(seconds).plusMillis(random.nextInt(PAUSE_MILLISECONDS_MAX)), this::start);
+    }
+
+    private void acquire(Message request, long leaseEnd, int present) {
+        if (stopped || present != life || simulation.nanoseconds() >= leaseEnd) {
+            return;
+        }
+        Consumer<Message> won = answer -> {
+            if (present == life) {
+                Hold hold = new Hold(simulation.nanoseconds(), leaseEnd);
+                holds.add(hold);
+                for (int left = random.nextInt(HOLDER_REPEATS_MAX + 1); left > 0; left--) {
+                    ask(request, again -> {});
+                }
+                goOn(hold, new ArrayDeque<>(rest.apply(answer)));
+            }
+        };
+        ask(request, won, failure -> {
+            // Only a call that has timed out is repeated at once.
+            int longest =
+                    failure.retry() == Retry.UNKNOWN_OUTCOME ? REPEAT_PAUSE_MILLISECONDS_MAX : PAUSE_MILLISECONDS_MAX;
+            simulation.after(Duration.ofMillis(random.nextInt(longest)), () -> acquire(request, leaseEnd, present));
+        });
     }
 
     private void goOn(Hold hold, Queue<Message> requests) {
@@ -139,11 +158,15 @@ public final class SimulatedContender {
     }
 
     private <A> void ask(Message request, Consumer<A> next) {
+        ask(request, next, failure -> {
+            // The lease runs out by itself.
+        });
+    }
+
+    private <A> void ask(Message request, Consumer<A> next, Consumer<KvorumException> failed) {
         SimulatedNode node = fleet.nodes().get(random.nextInt(fleet.nodes().size()));
         if (node.isServing()) {
-            user.call(node, request, Reply.of(next, failure -> {
-                // The lease runs out by itself.
-            }));
+            user.call(node, request, Reply.of(next, failed));
         }
     }
 

@@ -155,7 +155,7 @@ public final class SimulatedLeaseHolder {
                 return;
             }
             if (node.isServing()) {
-                user.enter(node, context -> renew(node, context));
+                user.enterBriefly(node, context -> renew(node, context));
             }
             renewLater();
         }

@@ -24,6 +24,7 @@ public final class SimulatedOldClient extends SimulatedVisitor {
     private static final int LIFETIME_SECONDS_MAX = 6;
     private static final String QUEUE = "/queue";
 
+    private final Abandonment abandonment;
     private final Set<Long> places = new HashSet<>();
     private final List<String> violations = new ArrayList<>();
 
@@ -33,13 +34,16 @@ public final class SimulatedOldClient extends SimulatedVisitor {
     /** Answers to calls of an earlier life count for nothing. */
     private int life;
 
-    public SimulatedOldClient(Simulation simulation, Fleet fleet) {
+    public SimulatedOldClient(Simulation simulation, Fleet fleet, Abandonment abandonment) {
         super(simulation, fleet, "client of v2", PAUSE_MILLISECONDS_MAX);
+        this.abandonment = abandonment;
     }
 
     @Override
     void visit(SimulatedNode node) {
-        call(node.services().find(KeysV2.class).orElseThrow());
+        call(
+                node.services().find(KeysV2.class).orElseThrow(),
+                abandonment.context(node, RequestContext.background(Runnable::run)));
     }
 
     /** What it knows may be lost. */
@@ -58,10 +62,10 @@ public final class SimulatedOldClient extends SimulatedVisitor {
         return places.size();
     }
 
-    private void call(KeysV2 keys) {
+    private void call(KeysV2 keys, RequestContext context) {
         long before = newest;
         if (random.nextInt(4) == 0) {
-            keys.read(context(), new KeysV2.Read(QUEUE, true, true), answered(answer -> {
+            keys.read(context, new KeysV2.Read(QUEUE, true, true), answered(answer -> {
                 if (answer.index() < before) {
                     violations.add(
                             "a v2 quorum read saw index " + answer.index() + " after " + before + " was acknowledged");
@@ -77,7 +81,7 @@ public final class SimulatedOldClient extends SimulatedVisitor {
         if (random.nextBoolean()) {
             place.setTtl(1 + random.nextInt(LIFETIME_SECONDS_MAX));
         }
-        keys.write(context(), place.build(), answered(answer -> {
+        keys.write(context, place.build(), answered(answer -> {
             if (answer instanceof KeyAnswer.Event event) {
                 take(event.node().createdIndex(), before);
             }
@@ -105,9 +109,5 @@ public final class SimulatedOldClient extends SimulatedVisitor {
                 failure -> {
                     // It may have had an effect or not.
                 });
-    }
-
-    private static RequestContext context() {
-        return RequestContext.background(Runnable::run);
     }
 }

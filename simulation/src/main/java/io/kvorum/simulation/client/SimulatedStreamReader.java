@@ -32,7 +32,7 @@ public final class SimulatedStreamReader extends SimulatedVisitor {
 
     @Override
     void visit(SimulatedNode node) {
-        user.enter(node, context -> new Reading().begin(node, context));
+        user.enterBriefly(node, context -> new Reading().begin(node, context));
     }
 
     /** What came after a revision may be lost. */

@@ -8,6 +8,8 @@ import io.kvorum.api.error.ErrorCode;
 import io.kvorum.api.error.KvorumException;
 import io.kvorum.api.etcdserverpb.AuthenticateRequest;
 import io.kvorum.api.etcdserverpb.AuthenticateResponse;
+import io.kvorum.api.v3electionpb.CampaignRequest;
+import io.kvorum.api.v3lockpb.LockRequest;
 import io.kvorum.simulation.history.Access;
 import io.kvorum.simulation.node.SimulatedNode;
 import io.kvorum.tck.sim.Simulation;
@@ -39,6 +41,7 @@ public final class SimulatedUser {
     /** All that may count: whether a change of the password has happened is not always known. */
     private final List<String> passwords = new ArrayList<>();
 
+    private Abandonment abandonment;
     private int likeliest;
     private Optional<String> token = Optional.empty();
     private boolean wantsLogin;
@@ -49,7 +52,13 @@ public final class SimulatedUser {
     public SimulatedUser(Simulation simulation, String name) {
         this.simulation = simulation;
         this.name = name;
+        this.abandonment = new Abandonment(simulation);
         newPassword();
+    }
+
+    /** Lets the user's later calls be abandoned. */
+    public void abandonWith(Abandonment shared) {
+        abandonment = shared;
     }
 
     public String name() {
@@ -112,7 +121,7 @@ public final class SimulatedUser {
             return;
         }
         Optional<String> sent = token;
-        node.services().call(context.get(), request, Reply.<A>of(reply::complete, failure -> {
+        Reply<A> loggingIn = Reply.of(reply::complete, failure -> {
             if (attempts > 1 && failure.code().filter(WANTS_LOGIN::contains).isPresent()) {
                 // Another call may have got a new one meanwhile.
                 wantsLogin |= sent.equals(token);
@@ -120,7 +129,19 @@ public final class SimulatedUser {
             } else {
                 reply.fail(failure);
             }
-        }));
+        });
+        boolean waits = request instanceof LockRequest || request instanceof CampaignRequest;
+        abandonment.call(
+                node,
+                context.get(),
+                waits,
+                loggingIn,
+                (call, answer) -> node.services().call(call, request, answer));
+    }
+
+    /** Like {@link #enter}, for a short stream, which may be cancelled. */
+    void enterBriefly(SimulatedNode node, Consumer<RequestContext> next) {
+        enter(node, context -> next.accept(abandonment.context(node, context)));
     }
 
     /**

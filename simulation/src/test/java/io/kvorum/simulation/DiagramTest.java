@@ -71,7 +71,7 @@ final class DiagramTest {
         });
 
         ClusterRun.Result result = new ClusterRun(
-                        1,
+                        2,
                         SimulationSettings.of(3, syncsOnlyAtFirst.withConsensusSettings(Map.of()))
                                 .withoutMembershipChanges(),
                         plan)

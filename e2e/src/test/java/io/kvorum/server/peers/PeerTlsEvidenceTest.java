@@ -25,10 +25,14 @@ import io.kvorum.tck.certificate.IssuedCertificate;
 import io.kvorum.tck.certificate.TestAuthority;
 import io.kvorum.tck.peer.PeerTransportContract;
 import io.kvorum.testing.FreePorts;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.lang.reflect.Proxy;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -63,6 +67,7 @@ final class PeerTlsEvidenceTest {
         IDENTITY_TAKEN_WHEN_STARTED,
         IDENTITY_TAKEN_FOR_EACH_CONNECTION,
         PLAIN_LISTENER,
+        PLAIN_LISTENER_THAT_TAKES_THE_IDENTITY,
         DECLARED,
         NO_SOCKETS
     }
@@ -105,7 +110,7 @@ final class PeerTlsEvidenceTest {
     @ParameterizedTest
     @EnumSource(
             mode = EnumSource.Mode.EXCLUDE,
-            names = {"NONE", "CLIENT_IDENTITY_ONLY", "PLAIN_LISTENER"})
+            names = {"NONE", "CLIENT_IDENTITY_ONLY", "PLAIN_LISTENER", "PLAIN_LISTENER_THAT_TAKES_THE_IDENTITY"})
     void withEvidenceItStartsWithoutAWarning(Evidence evidence) {
         verifying(evidence, "https://127.0.0.1:" + FreePorts.next())
                 .setting("peer-client-cert-auth", "true")
@@ -143,9 +148,10 @@ final class PeerTlsEvidenceTest {
         }
     }
 
-    @Test
-    void aPlainTextListenerIsNoEvidence() {
-        Kvorum.Builder member = verifying(Evidence.PLAIN_LISTENER, "https://127.0.0.1:" + FreePorts.next());
+    @ParameterizedTest
+    @EnumSource(names = {"PLAIN_LISTENER", "PLAIN_LISTENER_THAT_TAKES_THE_IDENTITY"})
+    void aPlainTextListenerIsNoEvidence(Evidence evidence) {
+        Kvorum.Builder member = verifying(evidence, "https://127.0.0.1:" + FreePorts.next());
 
         assertThatThrownBy(() -> member.start().close())
                 .hasMessageContaining("does not use this member's TLS certificate");
@@ -259,6 +265,30 @@ final class PeerTlsEvidenceTest {
                         method.getName().equals(replaced) ? result : method.invoke(context, arguments));
     }
 
+    /** Takes the identity when a connection arrives, and then responds in plain text. */
+    private static PeerTransport plainGreeter(PeerContext context) {
+        ServerSocket listener;
+        try {
+            int port = ServerUrl.parse(context.listenUrls().get(0)).port();
+            listener = new ServerSocket(port, 1, InetAddress.getByName("127.0.0.1"));
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
+        CompletableFuture.runAsync(
+                () -> {
+                    try (listener;
+                            Socket peer = listener.accept()) {
+                        assertThat(context.serverIdentity()).isPresent();
+                        peer.getOutputStream().write("hello".getBytes(StandardCharsets.US_ASCII));
+                        peer.getInputStream().transferTo(OutputStream.nullOutputStream());
+                    } catch (IOException failure) {
+                        throw new UncheckedIOException(failure);
+                    }
+                },
+                task -> new Thread(task).start());
+        return new NoPeers();
+    }
+
     /** The TCP example, or the in-process transport, which claims to have sockets. */
     private record Transport(Evidence evidence) implements KvorumPlugin, PeerTransportFactory {
         @Override
@@ -291,6 +321,9 @@ final class PeerTlsEvidenceTest {
             if (evidence == Evidence.IDENTITY_TAKEN_FOR_EACH_CONNECTION) {
                 TlsIdentity late = () -> context.serverIdentity().orElseThrow().current();
                 return new TcpPlugin().create(config, with(context, "serverIdentity", Optional.of(late)));
+            }
+            if (evidence == Evidence.PLAIN_LISTENER_THAT_TAKES_THE_IDENTITY) {
+                return plainGreeter(context);
             }
             if (evidence == Evidence.PLAIN_LISTENER) {
                 List<String> plain = context.listenUrls().stream()

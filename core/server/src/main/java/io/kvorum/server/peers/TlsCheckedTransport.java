@@ -27,7 +27,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * A peer transport with an {@code https} listen URL. A plug-in may ignore TLS, and the join policy relies on the verification of peers,
- * so the start fails if that is required and the plug-in has not taken the member's TLS identity, even for a handshake.
+ * so the start fails if that is required and the plug-in has neither taken the member's TLS identity at its start, nor for a handshake
+ * that it responds to with TLS.
  *
  * @param url an {@code https} listen URL
  * @param verificationRequired whether the operator has asked for verified peer certificates
@@ -45,10 +46,8 @@ record TlsCheckedTransport(
         boolean probe = verificationRequired && !tookIdentity.getAsBoolean() && !url.isUnix();
         byte[] hello = probe ? clientHello() : new byte[0];
         transport.start();
-        if (probe && !tookIdentity.getAsBoolean()) {
-            sendToOwnListener(hello);
-        }
-        if (tookIdentity.getAsBoolean()) {
+        boolean plain = probe && !tookIdentity.getAsBoolean() && !respondsWithTls(hello);
+        if (!plain && tookIdentity.getAsBoolean()) {
             return;
         }
         String problem = "the peer transport \"" + name + "\" does not use this member's TLS certificate";
@@ -75,21 +74,24 @@ record TlsCheckedTransport(
             client.wrap(ByteBuffer.allocate(0), hello);
             return Arrays.copyOf(hello.array(), hello.position());
         } catch (GeneralSecurityException | IOException noTls) {
-            return new byte[0]; // Most transports need only the connection.
+            return new byte[0]; // The start then fails.
         }
     }
 
     /** Waits until the listener responds or closes. The end of the stream makes one without TLS close at once. */
-    private void sendToOwnListener(byte[] hello) {
+    private boolean respondsWithTls(byte[] hello) {
         try (Socket socket = new Socket(Proxy.NO_PROXY)) {
             String host = InetAddress.getByName(url.host()).isAnyLocalAddress() ? "127.0.0.1" : url.host();
             socket.connect(new InetSocketAddress(host, url.port()), TIMEOUT_MILLIS);
             socket.setSoTimeout(TIMEOUT_MILLIS);
             socket.getOutputStream().write(hello);
             socket.shutdownOutput();
-            socket.getInputStream().read();
+            byte[] head = socket.getInputStream().readNBytes(2);
+            // A TLS record begins with its type, alert (21) or handshake (22), and the major version 3.
+            return head.length == 2 && (head[0] == 21 || head[0] == 22) && head[1] == 3;
         } catch (IOException failure) {
             LOG.debug("no TLS handshake with this member's peer listener", failure);
+            return false;
         }
     }
 

@@ -59,7 +59,7 @@ final class InterceptorsTest {
     @Test
     void aV2RefreshThatUnexpectedlyFindsADirectoryIsInterceptedAgainAsARange() {
         update(EMPTY_UPDATE.toBuilder().setRefresh(true).build());
-        assertThat(lastWrite().getValue()).as("a directory refuses a value").isNotEmpty();
+        assertThat(lastWrite().getAction()).as("a directory refuses a swap").isEqualTo(Action.COMPARE_AND_SWAP);
 
         member.<Reply<KeyAnswer>>lastArgument().complete(new KeyAnswer.Refusal(KeyError.NOT_A_FILE, "/d", 1));
 

@@ -16,7 +16,7 @@ final class UpdateProbeTest {
     @CsvSource({
         "/missing, false, 0, 1", "/missing, true, 0, 1",
         "/d/file/below, false, 0, 1", "/d/file/below, true, 0, 1",
-        "/d/file, false, 0, 0", "/d/file, true, 1, 0",
+        "/d/file, false, 0, 0", "/d/file, true, 0, 0",
         "/d, false, 0, 0", "/d, true, 0, 0"
     })
     void aProbeCountsAsAnUpdateUnlessTheUpdateFollows(String path, boolean refresh, long successes, long failures) {
@@ -28,6 +28,21 @@ final class UpdateProbeTest {
 
         assertThat(counted(Action.UPDATE)).isEqualTo(new Outcomes(successes, failures));
         assertThat(counted(Action.COMPARE_AND_SWAP)).isEqualTo(new Outcomes(0, 0));
+        assertThat(world.get("/d/file")).contains("/d/file=x");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"/missing, 0, 1", "/d/file/below, 0, 1", "/d/file, 1, 0", "/d, 0, 0"})
+    void theRefreshThatEarlierReleasesWroteAsAProbeIsStillApplied(String path, long successes, long failures) {
+        world.set("/d/file", "x");
+
+        world.write(request(Action.UPDATE, path)
+                .setRefresh(true)
+                .setTtl(5)
+                .setInOrder(true)
+                .setValue("-"));
+
+        assertThat(counted(Action.UPDATE)).isEqualTo(new Outcomes(successes, failures));
         assertThat(world.get("/d/file")).contains("/d/file=x");
     }
 

@@ -33,6 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class V2DirectoriesTest {
     private final Guard guard = new Guard();
     private Kvorum server;
+    private int paths;
 
     @BeforeAll
     void start() {
@@ -103,6 +104,58 @@ final class V2DirectoriesTest {
         assertThat(count("compareAndSwapFail")).isZero();
     }
 
+    @ParameterizedTest
+    @CsvSource({"'', value=x", "&refresh=true, value=x", "'', dir=true", "&refresh=true, dir=true"})
+    void aRetriedUpdateOfAMissingKeyLeavesWhatAnotherClientHasCreatedSince(String option, String creation) {
+        guard.refused = access -> false;
+        String path = "/retried-" + ++paths;
+        String update = path + "?prevExist=true&ttl=3600" + option;
+        String first = withRequestId(update);
+        assertThat(first).contains("Key not found");
+        assertThat(status("PUT", path + "?" + creation)).isEqualTo(201);
+        String created = send(request("GET", path));
+
+        assertThat(withRequestId(update)).isEqualTo(first);
+
+        assertThat(send(request("GET", path))).isEqualTo(created);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', value=x", "&refresh=true, value=x", "'', dir=true", "&refresh=true, dir=true"})
+    void aRetriedUpdateGetsItsFirstResponseAfterTheKeyIsGone(String option, String creation) {
+        guard.refused = access -> false;
+        String path = "/retried-" + ++paths;
+        String update = path + "?prevExist=true&ttl=3600" + option;
+        assertThat(status("PUT", path + "?" + creation)).isEqualTo(201);
+        long updates = count("updateSuccess");
+        String first = withRequestId(update);
+        assertThat(first).contains("\"action\":\"update\"", "\"ttl\":3600");
+        assertThat(withRequestId(update)).isEqualTo(first);
+        assertThat(status("DELETE", path + "?dir=true")).isEqualTo(200);
+
+        assertThat(withRequestId(update)).isEqualTo(first);
+
+        assertThat(count("updateSuccess")).isEqualTo(updates + 1);
+        assertThat(count("compareAndSwapFail")).isZero();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"/file, prevNode", "/expired, Key not found", "/a/frozen, '\"errorCode\":110'"})
+    void aRequestIdDoesNotChangeWhatCountsAsARange(String path, String response) {
+        guard.refused = KeyAccess::isRange;
+
+        assertThat(withRequestId(path + "?prevExist=true&refresh=true&ttl=3600"))
+                .contains(response);
+    }
+
+    private String withRequestId(String put) {
+        return send(request("PUT", put).header("Kvorum-Request-Id", "retried"));
+    }
+
+    private static String send(HttpRequest.Builder request) {
+        return Http.send(request).body();
+    }
+
     private long count(String name) {
         String counts = Http.send(HttpRequest.newBuilder(URI.create(server.clientEndpoint() + "/v2/stats/store")))
                 .body();
@@ -118,9 +171,12 @@ final class V2DirectoriesTest {
     }
 
     private int status(String method, String path) {
-        return Http.send(HttpRequest.newBuilder(URI.create(server.clientEndpoint() + "/v2/keys" + path))
-                        .method(method, HttpRequest.BodyPublishers.noBody()))
-                .statusCode();
+        return Http.send(request(method, path)).statusCode();
+    }
+
+    private HttpRequest.Builder request(String method, String path) {
+        return HttpRequest.newBuilder(URI.create(server.clientEndpoint() + "/v2/keys" + path))
+                .method(method, HttpRequest.BodyPublishers.noBody());
     }
 
     private static final class Guard implements KvorumPlugin, InterceptorFactory, Interceptor {

@@ -56,8 +56,10 @@ record InterceptedKeysV2(KeysV2 keys, InterceptorChain chain, Function<String, N
         boolean ambiguous =
                 request.getAction() == Action.UPDATE && request.getValue().isEmpty() && !request.getDirectory();
         NodeKind kind = ambiguous ? kinds.apply(request.getPath()) : NodeKind.FILE;
-        if (kind != NodeKind.MISSING) {
-            write(context, request, kind == NodeKind.DIRECTORY, reply);
+        boolean directory = kind == NodeKind.DIRECTORY;
+        // A retry is recognised by its bytes, so each attempt must send the same writes, whatever the path is by then.
+        if (!ambiguous || kind != NodeKind.MISSING && context.retryId().isEmpty()) {
+            write(context, request, directory, reply);
             return;
         }
         // The path may exist by the time that the write is applied.
@@ -72,14 +74,15 @@ record InterceptedKeysV2(KeysV2 keys, InterceptorChain chain, Function<String, N
                 WRITE,
                 context,
                 request,
+                directory,
                 Reply.of(onResponse, reply::fail),
-                observed -> updateFile(context, request, observed));
+                observed -> update(context, request, directory, observed));
     }
 
-    /** Executes an update without a value so that a directory refuses it, and a file is written once. */
-    private void updateFile(RequestContext context, KeyWriteRequest update, Reply<KeyAnswer> reply) {
+    /** Executes an update without a value once the probe has found a file, or a directory that the interceptors have seen as one. */
+    private void update(RequestContext context, KeyWriteRequest update, boolean directory, Reply<KeyAnswer> reply) {
         Consumer<KeyAnswer> onResponse = response -> {
-            if (UpdateProbe.foundFile(response)) {
+            if (UpdateProbe.foundFile(response) || directory && UpdateProbe.foundDirectory(response)) {
                 keys.write(context, update, reply);
             } else {
                 reply.complete(response);

@@ -12,12 +12,10 @@ import io.kvorum.api.v2pb.KeyWriteRequest;
 public final class UpdateProbe {
     private UpdateProbe() {}
 
-    /** A refresh with a value, which a file ignores, or else a swap that always fails. */
+    /** A swap that always fails. Earlier releases also wrote probes that are a refresh with a value, which a file ignores. */
     public static KeyWriteRequest of(KeyWriteRequest update) {
         KeyWriteRequest.Builder probe = update.toBuilder().setInOrder(true);
-        return update.getRefresh()
-                ? probe.setValue("-").build()
-                : probe.setAction(Action.COMPARE_AND_SWAP).setPreviousIndex(-1).build();
+        return probe.setAction(Action.COMPARE_AND_SWAP).setPreviousIndex(-1).build();
     }
 
     /** Counts any write. A probe that is followed by the update itself is left out. */

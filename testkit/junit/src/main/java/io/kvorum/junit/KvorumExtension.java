@@ -83,6 +83,12 @@ public final class KvorumExtension implements BeforeAllCallback, BeforeEachCallb
         return store.getOrComputeIfAbsent(key, absent -> start.get(), RunningCluster.class);
     }
 
+    /** Called by JUnit 5.12 and later. Other resolvers may need the test's context when we ask them about a constructor. */
+    @Override
+    public ExtensionContextScope getTestInstantiationExtensionContextScope(ExtensionContext root) {
+        return ExtensionContextScope.TEST_METHOD;
+    }
+
     @Override
     public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
         return Parameters.canBe(parameter.getParameter().getType(), parameter.getDeclaringExecutable())
@@ -91,12 +97,12 @@ public final class KvorumExtension implements BeforeAllCallback, BeforeEachCallb
 
     @Override
     public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
-        RunningCluster cluster = configured == null ? annotated(context) : configured(context);
+        RunningCluster cluster = configured == null ? annotated(parameter, context) : configured(context);
         return Parameters.resolve(parameter.getParameter().getType(), cluster);
     }
 
-    private static RunningCluster annotated(ExtensionContext context) {
-        ExtensionContext owner = owner(context);
+    private static RunningCluster annotated(ParameterContext parameter, ExtensionContext context) {
+        ExtensionContext owner = owner(OtherResolvers.defaultScope(parameter, context));
         Plan plan = Plan.of(annotation(owner));
         ExtensionContext sharing = switch (plan.lifetime()) {
             case TEST -> context;

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.junit.platform.engine.DiscoverySelector;
@@ -106,6 +108,27 @@ final class KvorumTestTest {
     @Test
     void resolvesParametersInAContextThatAnotherExtensionWraps() {
         run(WithAWrappedContext.class, 1);
+    }
+
+    @Test
+    void asksEachOtherResolverAboutAConstructorInTheScopeThatItWants() {
+        run(WithResolversOfBothScopes.class, 1);
+    }
+
+    @Test
+    void leavesTheArgumentOfAParameterizedClassAlone() {
+        run(WithClassArguments.class, 2);
+    }
+
+    @Test
+    void aConstructorGetsTheClusterOfItsTest() {
+        run(FreshInTheConstructor.class, 2);
+        assertThat(SEEN).hasSize(2);
+    }
+
+    @Test
+    void anEnclosingConstructorIsNotAffectedByTheExtensionsOfANestedClass() {
+        run(Enclosing.class, 1);
     }
 
     @Test
@@ -320,6 +343,88 @@ final class KvorumTestTest {
         @Test
         void getsTheCluster(KvorumCluster etcd) {
             assertThat(etcd.endpoints()).isNotEmpty();
+        }
+    }
+
+    static final class TestNames implements ParameterResolver {
+        @Override
+        public ExtensionContextScope getTestInstantiationExtensionContextScope(ExtensionContext root) {
+            return ExtensionContextScope.TEST_METHOD;
+        }
+
+        @Override
+        public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
+            return context.getRequiredTestMethod().isAnnotationPresent(Marker.class)
+                    && parameter.getParameter().getType() == String.class;
+        }
+
+        @Override
+        public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
+            return context.getRequiredTestMethod().getName();
+        }
+    }
+
+    /** In the default scope, the context of a constructor has no test method. */
+    static final class ConstructorUris implements ParameterResolver {
+        @Override
+        public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
+            return context.getTestMethod().isEmpty() && parameter.getParameter().getType() == URI.class;
+        }
+
+        @Override
+        public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
+            return URI.create("other:uri");
+        }
+    }
+
+    @KvorumTest(lifetime = Lifetime.CLASS)
+    @ExtendWith({TestNames.class, ConstructorUris.class})
+    record WithResolversOfBothScopes(String name, URI uri, KvorumCluster etcd) {
+        @Test
+        @Marker
+        void named(KvorumCluster same) {
+            assertThat(name).isEqualTo("named");
+            assertThat(uri).hasScheme("other");
+            assertThat(etcd).isEqualTo(same);
+        }
+    }
+
+    @KvorumTest(lifetime = Lifetime.CLASS)
+    @ParameterizedClass
+    @ValueSource(strings = {"one", "two"})
+    record WithClassArguments(String argument, KvorumCluster etcd) {
+        @Test
+        void getsBoth(KvorumCluster same) {
+            assertThat(argument).isIn("one", "two");
+            assertThat(etcd).isEqualTo(same);
+        }
+    }
+
+    @KvorumTest
+    record FreshInTheConstructor(KvorumCluster etcd) {
+        @RepeatedTest(2)
+        void isTheSame(KvorumCluster same) {
+            assertThat(etcd).isEqualTo(same);
+            SEEN.add(etcd.endpoints());
+        }
+    }
+
+    @KvorumTest(lifetime = Lifetime.CLASS)
+    static class Enclosing {
+        private final String endpoints;
+
+        Enclosing(@Injected String endpoints) {
+            this.endpoints = endpoints;
+        }
+
+        @Nested
+        @KvorumTest(lifetime = Lifetime.CLASS, settings = "max-txn-ops=7")
+        @ExtendWith(Injector.class)
+        class WithItsOwn {
+            @Test
+            void hasAnotherCluster(KvorumCluster own) {
+                assertThat(endpoints).startsWith("http://").isNotEqualTo(own.endpoints());
+            }
         }
     }
 

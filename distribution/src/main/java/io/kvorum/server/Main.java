@@ -103,6 +103,9 @@ public final class Main {
             }
             boolean awaitsFounders = arguments.length > 0 && arguments[0].equals(FounderBarrier.COMMAND);
             String[] flags = awaitsFounders ? Arrays.copyOfRange(arguments, 1, arguments.length) : arguments;
+            if (!awaitsFounders) {
+                ProcessLogging.holdUntilApplied();
+            }
             Request request = new ConfigurationSources(flags, environment)
                     .with(BuildDefaults.installed())
                     .with(ImageDirectories.forMember(environment))

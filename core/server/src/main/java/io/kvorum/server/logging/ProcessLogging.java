@@ -49,6 +49,13 @@ public final class ProcessLogging {
         }
     }
 
+    /** Leaves it to the next {@link #apply} whether and where the messages below WARN are logged. */
+    public static void holdUntilApplied() {
+        if (HAS_LOGBACK_AND_BRIDGE) {
+            HeldMessages.hold();
+        }
+    }
+
     private static boolean has(String className) {
         try {
             Class.forName(className, false, ProcessLogging.class.getClassLoader());

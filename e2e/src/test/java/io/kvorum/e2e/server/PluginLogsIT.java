@@ -1,0 +1,83 @@
+package io.kvorum.e2e.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kvorum.e2e.fixtures.PluginJar;
+import io.kvorum.e2e.fixtures.ServerProcess;
+import io.kvorum.spi.KvorumPlugin;
+import io.kvorum.spi.SpiVersion;
+import io.kvorum.tck.Await;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.assertj.core.api.Assertions;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
+
+/** Plug-ins are loaded before the log settings are known. */
+final class PluginLogsIT {
+    @TempDir
+    private Path directory;
+
+    @BeforeEach
+    void installPlugin() {
+        PluginJar.write(directory.resolve("talkative.jar"), Talkative.class);
+    }
+
+    @Test
+    void theSettingsApplyToWhatAPluginLogsWhileItLoads() throws IOException {
+        Path file = directory.resolve("kvorum.log");
+        Path settings = Files.writeString(directory.resolve("kvorum.yml"), """
+            log-level: error
+            log-level-overrides: com.example.shown=info,io.kvorum=info
+            log-outputs: %s
+            """.formatted(file));
+
+        try (ServerProcess server = ServerProcess.in(directory)
+                .run(List.of(
+                        "--plugin-dir=" + directory,
+                        "--config-file=" + settings,
+                        "--listen-peer-urls=http://127.0.0.1:0",
+                        "--listen-client-urls=http://127.0.0.1:0",
+                        "--advertise-client-urls=http://127.0.0.1:0"))) {
+            // The server logs its own first line after those of the plug-ins.
+            Await.until(() -> contentOf(file).contains("starting"), 60, "the server logs to the file");
+            assertThat(server.log()).doesNotContain("a notice");
+        }
+
+        assertThat(contentOf(file)).containsOnlyOnce("a notice to show").doesNotContain("a notice to hide");
+    }
+
+    private static String contentOf(Path file) {
+        return Files.exists(file) ? Assertions.contentOf(file.toFile()) : "";
+    }
+
+    @Test
+    void helpShowsOnlyItsWarnings() {
+        try (ServerProcess help = ServerProcess.in(directory).run(List.of("--plugin-dir=" + directory, "--help"))) {
+            assertThat(help.exitStatus()).isZero();
+            assertThat(help.log()).containsOnlyOnce("a warning of a plug-in").doesNotContain("a notice");
+        }
+    }
+
+    public static final class Talkative implements KvorumPlugin {
+        public Talkative() {
+            LoggerFactory.getLogger("com.example.shown").info("a notice to show");
+            LoggerFactory.getLogger("com.example.hidden").info("a notice to hide");
+            LoggerFactory.getLogger("com.example.hidden").warn("a warning of a plug-in");
+        }
+
+        @Override
+        public String name() {
+            return "talkative";
+        }
+
+        @Override
+        public int spiVersion() {
+            return SpiVersion.CURRENT;
+        }
+    }
+}

@@ -174,8 +174,10 @@ final class ConfigurationTest {
         assertThat(read("--config-file", file("watch-progress-notify-interval: 5000000000"))
                         .get(TuningSettings.WATCH_PROGRESS_NOTIFY_INTERVAL))
                 .hasSeconds(5);
-        assertThat(refusal(Map.of(), "--config-file", file("watch-progress-notify-interval: 10m")))
-                .hasMessageContaining("must be a whole number of nanoseconds");
+        // etcd refuses this.
+        assertThat(read("--config-file", file("watch-progress-notify-interval: 10m"))
+                        .get(TuningSettings.WATCH_PROGRESS_NOTIFY_INTERVAL))
+                .hasMinutes(10);
     }
 
     @Test

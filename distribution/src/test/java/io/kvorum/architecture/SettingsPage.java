@@ -33,8 +33,8 @@ final class SettingsPage {
                 Flags override environment variables, `KVORUM_` variables override `ETCD_` ones, and variables override the file.
                 `--print-config` shows the value and the source of each setting.
 
-                In the file, a key has the same name as its flag unless the table gives another. As in etcd, the file takes the durations of
-                etcd's settings as integer nanoseconds. Settings marked **Ignored** are accepted but have no effect, and the server logs a
+                In the file, a key has the same name as its flag unless the table gives another. Durations take a unit (`45s`); as in etcd, a bare
+                integer means nanoseconds. Settings marked **Ignored** are accepted but have no effect, and the server logs a
                 warning at startup if their value differs from the default.
                 For settings marked **Always in effect**, Kvorum behaves as described with any accepted value.
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.kvorum.server.config.ConfigurationSources.Request;
 import io.kvorum.server.config.setting.ClusterSettings;
 import io.kvorum.server.config.setting.MemberSettings;
+import io.kvorum.server.config.setting.Setting;
 import io.kvorum.server.config.setting.SettingTable;
 import io.kvorum.server.config.setting.TuningSettings;
 import io.kvorum.server.config.source.ConfigurationException;
@@ -151,6 +152,43 @@ final class ConfigFileTest {
     void timesOfEtcdAreNanoseconds(String text) throws IOException {
         assertThat(read("corrupt-check-time: " + text).get(TuningSettings.CORRUPT_CHECK_TIME))
                 .hasSeconds(5);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"45s, 45s", "1h30m, 1h30m0s", "100us, 100us", "0, 0s", "1000000, 1ms", "45000000000, 45s"})
+    void aPlausibleDurationCausesNoWarning(String text, String meaning) throws IOException {
+        Configuration configuration = read("corrupt-check-time: " + text);
+
+        assertThat(configuration.get(TuningSettings.CORRUPT_CHECK_TIME))
+                .isEqualTo(TuningSettings.CORRUPT_CHECK_TIME.parse(meaning));
+        assertThat(configuration.warnings()).isEmpty();
+    }
+
+    @Test
+    void everyDurationTakesAUnitAndIsReportedIfItLacksOne() throws IOException {
+        List<Setting> durations = SettingTable.create().settings().stream()
+                .filter(setting -> setting.key().type().equals("duration"))
+                .filter(setting -> setting.fileKey().isPresent())
+                .toList();
+        assertThat(durations).extracting(Setting::name).contains("auto-reclaim-retention", "promotion-delay");
+
+        for (Setting setting : durations) {
+            String key = setting.fileKey().orElseThrow();
+            assertThat(read(key + ": 45s").effective())
+                    .anyMatch(value ->
+                            value.name().equals(setting.name()) && value.text().equals("45s"));
+            assertThat(read(key + ": 45").warnings())
+                    .filteredOn(warning -> warning.contains("45 nanoseconds"))
+                    .singleElement()
+                    .asString()
+                    .contains(setting.name(), "line 1", "45s");
+        }
+    }
+
+    @Test
+    void aDurationWithAnUnknownUnitIsRefusedWithItsLine() {
+        assertThatThrownBy(() -> read("name: m1⏎auto-reclaim-retention: 45 seconds"))
+                .hasMessageContainingAll("invalid value \"45 seconds\" for auto-reclaim-retention", "line 2");
     }
 
     @ParameterizedTest

@@ -60,13 +60,6 @@ public final class SettingCatalog {
         return keyOf(name).map(ConfigKey::secret).orElse(false);
     }
 
-    /** Whether the setting comes from etcd, so that a file gives its durations as whole nanoseconds only (C5). */
-    public boolean isOfEtcd(String name) {
-        return table.find(name)
-                .filter(setting -> setting.group() != SettingGroup.PARTS && setting.group() != SettingGroup.JOINING)
-                .isPresent();
-    }
-
     public boolean isUrlList(String name) {
         return keyOf(name).map(key -> key.type().equals("URLs")).orElse(false);
     }

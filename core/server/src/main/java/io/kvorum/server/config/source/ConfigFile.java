@@ -29,6 +29,8 @@ public final class ConfigFile {
     /** No setting is in more blocks, so what is deeper is none, and a block that contains itself comes to an end. */
     private static final int BLOCKS_MAX = 4;
 
+    private static final long PLAUSIBLE_NANOSECONDS = 1_000_000;
+
     private final String name;
     private final Map<String, NodeTuple> entries = new LinkedHashMap<>();
     private final Findings findings;
@@ -97,12 +99,11 @@ public final class ConfigFile {
                     findings.warn(fileKey + " in " + name + " (line " + line
                             + ") has a list item with a comma, which is read as several items");
                 }
-                text(setting.get(), value, line, catalog, findings).ifPresent(text -> {
-                    String former = catalog.isText(setting.get()) ? value.formerText() : text;
-                    given.put(
-                            setting.get(),
-                            new Given(setting.get(), text, new Origin(Origin.Source.FILE, name), former, line));
-                });
+                String text = text(setting.get(), value, line, catalog, findings);
+                String former = catalog.isText(setting.get()) ? value.formerText() : text;
+                given.put(
+                        setting.get(),
+                        new Given(setting.get(), text, new Origin(Origin.Source.FILE, name), former, line));
             } else if (setting.isPresent()) {
                 findings.refuse(place + " must be a value or a list of values, not a mapping or a nested list;"
                         + " write pairs as name=value, and quote a value that contains \": \" or begins with {");
@@ -142,28 +143,27 @@ public final class ConfigFile {
                         .filter(key -> catalog.table().find(key).isEmpty() && catalog.knows(key)));
     }
 
-    private Optional<String> text(
-            String setting, FileValue value, int line, SettingCatalog catalog, Findings findings) {
+    private String text(String setting, FileValue value, int line, SettingCatalog catalog, Findings findings) {
         if (catalog.isDuration(setting)) {
-            return duration(setting, value, line, catalog, findings);
+            return duration(setting, value, line, findings);
         }
         if (catalog.isBoolean(setting)) {
-            return Optional.of(value.truth());
+            return value.truth();
         }
-        return Optional.of(catalog.isNumber(setting) ? value.number() : value.text());
+        return catalog.isNumber(setting) ? value.number() : value.text();
     }
 
-    private Optional<String> duration(
-            String setting, FileValue value, int line, SettingCatalog catalog, Findings findings) {
+    /** As in etcd, a number without a unit is in nanoseconds (C5). */
+    private String duration(String setting, FileValue value, int line, Findings findings) {
         try {
-            return Optional.of(WHOLE_NUMBER.parse(InvisibleCharacters.trimmed(value.number())) + "ns");
-        } catch (IllegalArgumentException withUnit) {
-            if (!catalog.isOfEtcd(setting)) {
-                return Optional.of(value.text());
+            long number = WHOLE_NUMBER.parse(InvisibleCharacters.trimmed(value.number()));
+            if (number > 0 && number < PLAUSIBLE_NANOSECONDS) {
+                findings.warn(setting + " in " + name + " (line " + line + ") has no unit, so it means " + number
+                        + " nanoseconds; add a unit, as in " + number + "s or " + number + "ms");
             }
-            findings.refuse(setting + " in " + name + " must be a whole number of nanoseconds, such as 5000000000, not "
-                    + InvisibleCharacters.shown(value.text()) + " (line " + line + ")");
-            return Optional.empty();
+            return number + "ns";
+        } catch (IllegalArgumentException withUnit) {
+            return value.text();
         }
     }
 

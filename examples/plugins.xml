@@ -25,7 +25,7 @@
     <plugin name="sqlite" package="sqlite" class="SqlitePlugin"/>
     <plugin name="single-file" package="singlefile" class="SingleFilePlugin"/>
     <plugin name="at-once" package="atonce" class="AtOncePlugin"/>
-    <plugin name="journal" package="journal" class="JournalPlugin"/>
+    <plugin name="own-log" package="journal" class="JournalPlugin"/>
     <plugin name="paxos" package="paxos" class="PaxosPlugin"/>
     <plugin name="same-process" package="sameprocess" class="SameProcessPlugin"/>
     <plugin name="tcp" package="tcp" class="TcpPlugin"/>

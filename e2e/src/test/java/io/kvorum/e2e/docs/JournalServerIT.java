@@ -40,7 +40,7 @@ final class JournalServerIT {
                 .plugin(new JournalPlugin())
                 .plugin(new WholeFilePlugin())
                 .dataDirectory(directory.resolve("data"))
-                .setting("consensus", "journal")
+                .setting("consensus", "own-log")
                 .setting("storage", storage)
                 .port(0);
         try (Kvorum server = builder.start()) {

@@ -144,7 +144,7 @@ final class JournalConsensus implements Consensus {
                 && update.member().equals(context.memberId())) {
             offer(new Wish(why, update.peerUrls(), onFailure));
         } else {
-            onFailure.accept(new ProposalFailure.Dropped("consensus journal is for one member"));
+            onFailure.accept(new ProposalFailure.Dropped("consensus own-log is for one member"));
         }
     }
 

@@ -11,11 +11,11 @@ import io.kvorum.spi.consensus.ConsensusFactory;
 import java.util.List;
 import java.util.Set;
 
-/** Offers the consensus {@code journal}, which keeps its log itself. */
+/** Offers the consensus {@code own-log}, which keeps its log itself. */
 public final class JournalPlugin implements KvorumPlugin {
     @Override
     public String name() {
-        return "journal";
+        return "own-log";
     }
 
     @Override
@@ -32,7 +32,7 @@ public final class JournalPlugin implements KvorumPlugin {
     static final class Factory implements ConsensusFactory {
         @Override
         public String name() {
-            return "journal";
+            return "own-log";
         }
 
         /** Nothing: the server's log is for algorithms that have none. */
@@ -46,7 +46,7 @@ public final class JournalPlugin implements KvorumPlugin {
             if (context.bootstrap() instanceof Bootstrap.Join
                     || context.bootstrap() instanceof Bootstrap.New founding
                             && founding.membership().members().size() > 1) {
-                throw new ComponentException("consensus journal is for one member");
+                throw new ComponentException("consensus own-log is for one member");
             }
             return new JournalConsensus(context);
         }

@@ -1,4 +1,4 @@
-/** The example consensus {@code journal}; see {@code docs/plugins/consensus.md}. */
+/** The example consensus {@code own-log}; see {@code docs/plugins/consensus.md}. */
 @NullMarked
 package io.kvorum.examples.journal;
 

@@ -19,7 +19,7 @@ import io.kvorum.tck.sim.RecordedMetrics;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** The series that dashboards ask for move when they should (v3-http.md §11). */
+/** The series that dashboards ask for move when they should (e2e/src/test/rules/http.md §11). */
 class MeasurementsTest {
     private final EngineWorld world = EngineWorld.of(2);
     private final EngineWorld.Node node = world.node(1);

@@ -11,7 +11,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What dashboards and alert rules ask for is there from the start (v3-http.md §11), as far as one member has it. */
+/** What dashboards and alert rules ask for is there from the start (e2e/src/test/rules/http.md §11), as far as one member has it. */
 final class MetricNamesTest {
     private static final List<String> TYPES = List.of(
             "etcd_server_has_leader gauge",

@@ -116,7 +116,7 @@ public interface StorageBackend extends RowSource, AutoCloseable {
     /** Constant while open. Any thread. */
     StorageLimits limits();
 
-    /** Flushes nothing; gives back files and threads. Thread: the writer; may be repeated. */
+    /** Flushes nothing; gives back files and threads. Thread: the writer, or another one after a halt; may be repeated. */
     @Override
     void close();
 }

@@ -9,7 +9,7 @@ public interface WalOpener {
      *
      * <p>Thread: any one; the writer is whoever appends first (WAL-1), which is often another. Blocks. At most one instance is
      * open at a time: a second one is refused, of another process too. After its {@code close} the log may be opened again.
-     * Opening needs no free space, so that a full node can start and make room.
+     * Opening may need free space (10 MiB for the default log); without it, the member does not start.
      *
      * @throws WalCorruptionException if something that had been synced is damaged or missing (WAL-5); names file and
      *     position

@@ -23,7 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** The addresses of {@code listen-metrics-urls} (v3-http.md §1). */
+/** The addresses of {@code listen-metrics-urls} (e2e/src/test/rules/http.md §1). */
 class MonitoringAddressTest {
     private final String address = "http://127.0.0.1:" + freePort();
     private final TestNode node = new TestNode(

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The addresses of {@code listen-client-http-urls}: the others speak gRPC only then (v3-http.md §1). */
+/** The addresses of {@code listen-client-http-urls}: the others speak gRPC only then (e2e/src/test/rules/http.md §1). */
 @Tag("slow")
 class SeparateAddressesTest {
     private final TestNode node = new TestNode(

@@ -4,7 +4,10 @@ import io.kvorum.spi.Experimental;
 import java.util.Arrays;
 import java.util.List;
 
-/** A hard situation, in which consensus bugs show. A search that never reached one that applies is not conclusive. */
+/**
+ * A hard situation, in which consensus bugs show. A search that never reached one that applies is not conclusive.
+ * Experimental until a third-party consensus plug-in uses it.
+ */
 @Experimental
 public enum Situation {
     RIVAL_CANDIDATES("rival candidates"),

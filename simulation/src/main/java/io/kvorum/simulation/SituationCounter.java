@@ -11,6 +11,7 @@ import java.util.Set;
 /**
  * Counts the {@link Situation}s of one run from what any consensus reports about itself. They apply only to three or more members, those of
  * candidates only if a member ever reports that role, and those of entries only if one ever reports an uncommitted entry.
+ * Experimental until a third-party consensus plug-in uses it.
  */
 @Experimental
 public final class SituationCounter {

@@ -6,7 +6,7 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/** Marks a part of the SPI that may change in any release, because it has not been built against by two parts yet. */
+/** Marks a part of the SPI that may change in any release. A type's Javadoc says what would make it stable. */
 @Documented
 @Retention(RetentionPolicy.CLASS)
 @Target({ElementType.TYPE, ElementType.METHOD, ElementType.FIELD})

@@ -23,6 +23,7 @@ import java.util.function.LongConsumer;
  * state durable. It serves algorithms that keep their log themselves. Any thread.
  *
  * <p>The caller bounds the queue: a lane checks {@link #hasRoom}, and a thread that may block calls {@link #awaitRoom}.
+ * Experimental until a third protocol, besides Raft and Paxos, uses it unchanged.
  */
 @Experimental
 public final class ApplyQueue {

@@ -42,6 +42,7 @@ import java.util.function.Function;
  *   <li>The protocol throws no exception, and rejects no message of another member as invalid.
  *   <li>After the last fault, every member applies a new command and completes a read, and no earlier read stays open.
  * </ul>
+ * <p>Experimental until a third protocol, besides Raft and Paxos, uses it unchanged.
  */
 @Experimental
 public final class ProtocolFuzzer {

@@ -24,6 +24,7 @@ import java.util.stream.IntStream;
  *   <li>The failover lasts from a fault in an idle cluster until a new put succeeds at any member, tried every 50 ms. The table has the median, the
  *       fastest and the slowest of 41 seeds, and says <i>unavailable</i> after 30 s.
  * </ul>
+ * <p>Experimental until a third-party consensus plug-in uses it.
  */
 @Experimental
 public record Comparison(List<String> columns, List<Row> rows) {

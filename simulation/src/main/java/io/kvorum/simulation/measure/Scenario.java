@@ -19,7 +19,7 @@ import java.util.stream.IntStream;
 
 /**
  * The sites, latencies and faults of a {@link Comparison}. Immutable. The text has one statement per line, as in {@link #threeSites};
- * {@code docs/internals/simulation.md} describes them.
+ * {@code docs/internals/simulation.md} describes them. Experimental until a third-party consensus plug-in uses it.
  */
 @Experimental
 public final class Scenario {

@@ -1,6 +1,5 @@
 package io.kvorum.spi.consensus;
 
-import io.kvorum.spi.Experimental;
 import io.kvorum.spi.MemberId;
 import io.kvorum.spi.ServiceLookup;
 import io.kvorum.spi.peer.PeerTransport;
@@ -63,7 +62,6 @@ public interface ConsensusContext {
      *
      * @since 1.10
      */
-    @Experimental
     default Volume volume() {
         return Volumes.pinned(Volume.local(), directory());
     }

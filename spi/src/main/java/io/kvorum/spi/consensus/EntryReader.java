@@ -5,7 +5,7 @@ import io.kvorum.spi.wal.RecordVisitor;
 
 /**
  * Reads the records of a log in order and emits the entries that they contain. Created by {@link ConsensusFactory}. Not
- * thread-safe.
+ * thread-safe. Experimental until a third-party consensus plug-in uses it.
  */
 @Experimental
 public interface EntryReader extends RecordVisitor {

@@ -6,7 +6,7 @@ import java.util.List;
 
 /**
  * The failure detector's view of this member and its peers. It can be outdated or wrong, so safety must not depend on
- * it.
+ * it. Experimental until a third-party consensus plug-in uses it.
  *
  * @param logStalled whether the log has completed no sync for an election timeout, and for at least one second; see {@link LogProgress}
  * @param successors the other voters that are able to lead, best first: they are connected, are not stalled, and have space for their

@@ -6,6 +6,7 @@ import java.util.function.Consumer;
 /**
  * The failure callback that the server passes to {@link Consensus#propose} for a client's request. An algorithm may test for this type and
  * call {@link #onTerm}, so that requests survive a leader change. One that does not leaves such requests to time out.
+ * Experimental until a third-party consensus plug-in uses it.
  */
 @Experimental
 public interface ProposalListener extends Consumer<ProposalFailure> {

@@ -8,6 +8,7 @@ import java.util.List;
  * A set of RPCs. The server calls their methods one at a time on the service's own thread, after the interceptors and the check of the
  * declared {@link io.kvorum.api.rpc.Need}. A {@link io.kvorum.api.error.KvorumException} that a method throws is the call's error. Any other
  * exception is logged, and fails the call with {@code INTERNAL}. A method that blocks delays only the calls of this service.
+ * Experimental until a third-party service uses it.
  *
  * @since 1.14
  */

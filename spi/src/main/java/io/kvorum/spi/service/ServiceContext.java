@@ -14,7 +14,7 @@ import java.util.function.Supplier;
 
 /**
  * What the server provides to a service. Safe for any thread. The default methods are for tests: they describe a member
- * that never leads, and whose authentication is disabled.
+ * that never leads, and whose authentication is disabled. Experimental until a third-party service uses it.
  *
  * @since 1.14
  */

@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * Checks the RPCs of a service (SVC-1), for the server and the contract kit.
+ * Checks the RPCs of a service (SVC-1), for the server and the contract kit. Experimental until a third-party service uses it.
  *
  * @since 1.14
  */

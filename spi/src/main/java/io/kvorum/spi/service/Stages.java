@@ -15,7 +15,7 @@ import java.util.function.Consumer;
  *
  * <p>The stage of an inner call completes on the service's thread. So do the stages that the service derives from it on that thread,
  * unless it uses the {@code Async} methods without {@link ServiceContext#executor}. Never wait for a stage on that thread: it could not
- * complete. Cancelling a stage does not cancel its inner call; only the context does.
+ * complete. Cancelling a stage does not cancel its inner call; only the context does. Experimental until a third-party service uses it.
  *
  * @since 1.16
  */

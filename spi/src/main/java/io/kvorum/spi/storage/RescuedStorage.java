@@ -7,6 +7,7 @@ import java.util.Optional;
 /**
  * The rows that a damaged storage still holds, as of its last flush. A read that reaches a row that may be lost throws
  * {@link StorageException}, and does not affect later reads. Only ascending scans are supported. Not thread-safe.
+ * Experimental until a third-party storage uses it.
  */
 @Experimental
 public interface RescuedStorage extends StorageSnapshot {

@@ -4,7 +4,10 @@ import io.kvorum.spi.Experimental;
 import java.nio.ByteBuffer;
 import java.util.OptionalLong;
 
-/** An immutable state of a storage, as bytes in the storage's own format (STO-12). One thread at a time; may block for the disk. */
+/**
+ * An immutable state of a storage, as bytes in the storage's own format (STO-12). One thread at a time; may block for the disk.
+ * Experimental until a third-party storage uses it.
+ */
 @Experimental
 public interface StorageImage extends AutoCloseable {
     /** The rows that the image contains. They are closed with the image. */

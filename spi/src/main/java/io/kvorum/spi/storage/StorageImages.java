@@ -6,7 +6,7 @@ import java.util.function.Function;
 
 /**
  * Copies a storage to another one of the same format in its stored form, for example as compressed files, so that the rows need not be
- * encoded again. An optional capability; see {@link StorageBackend#images}. Any thread.
+ * encoded again. An optional capability; see {@link StorageBackend#images}. Any thread. Experimental until a third-party storage uses it.
  */
 @Experimental
 public interface StorageImages {

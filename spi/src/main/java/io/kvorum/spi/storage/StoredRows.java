@@ -6,7 +6,7 @@ import java.util.List;
 
 /**
  * The rows of an image that is already stored and verified. The reader of {@link StorageImages#load} may then look up the rows that it
- * needs in the {@link #source()}, instead of reading all of them. One thread.
+ * needs in the {@link #source()}, instead of reading all of them. One thread. Experimental until a third-party storage uses it.
  *
  * @since 1.11
  */

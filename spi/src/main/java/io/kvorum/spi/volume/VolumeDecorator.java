@@ -1,6 +1,5 @@
 package io.kvorum.spi.volume;
 
-import io.kvorum.spi.Experimental;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -11,7 +10,6 @@ import java.util.List;
  *
  * @since 1.10
  */
-@Experimental
 public class VolumeDecorator implements Volume {
     protected final Volume volume;
 

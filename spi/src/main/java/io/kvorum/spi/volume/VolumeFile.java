@@ -1,6 +1,5 @@
 package io.kvorum.spi.volume;
 
-import io.kvorum.spi.Experimental;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -11,7 +10,6 @@ import java.nio.ByteBuffer;
  *
  * @since 1.10
  */
-@Experimental
 public interface VolumeFile extends Closeable {
     long length() throws IOException;
 

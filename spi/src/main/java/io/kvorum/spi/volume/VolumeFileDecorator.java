@@ -1,6 +1,5 @@
 package io.kvorum.spi.volume;
 
-import io.kvorum.spi.Experimental;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
@@ -9,7 +8,6 @@ import java.nio.ByteBuffer;
  *
  * @since 1.10
  */
-@Experimental
 public class VolumeFileDecorator implements VolumeFile {
     protected final VolumeFile file;
 

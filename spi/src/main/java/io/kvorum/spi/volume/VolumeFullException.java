@@ -1,6 +1,5 @@
 package io.kvorum.spi.volume;
 
-import io.kvorum.spi.Experimental;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -13,7 +12,6 @@ import java.util.List;
  *
  * @since 1.10
  */
-@Experimental
 public final class VolumeFullException extends IOException {
     private static final long serialVersionUID = 1;
     private static final String FULL = "No space left on device";

@@ -1,6 +1,5 @@
 package io.kvorum.spi.volume;
 
-import io.kvorum.spi.Experimental;
 import java.io.Closeable;
 import java.io.IOException;
 
@@ -9,7 +8,6 @@ import java.io.IOException;
  *
  * @since 1.17
  */
-@Experimental
 public interface VolumeLock extends Closeable {
     /**
      * Checks that no other process has taken the lock. Writes that ended before a successful check are visible to the next holder. It costs

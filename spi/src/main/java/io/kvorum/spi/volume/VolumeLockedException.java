@@ -1,6 +1,5 @@
 package io.kvorum.spi.volume;
 
-import io.kvorum.spi.Experimental;
 import java.io.IOException;
 import java.nio.file.Path;
 
@@ -9,7 +8,6 @@ import java.nio.file.Path;
  *
  * @since 1.10
  */
-@Experimental
 public final class VolumeLockedException extends IOException {
     private static final long serialVersionUID = 1;
 

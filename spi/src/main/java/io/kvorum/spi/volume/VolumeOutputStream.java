@@ -1,6 +1,5 @@
 package io.kvorum.spi.volume;
 
-import io.kvorum.spi.Experimental;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
@@ -11,7 +10,6 @@ import java.nio.file.Path;
  *
  * @since 1.10
  */
-@Experimental
 public final class VolumeOutputStream extends OutputStream {
     private final VolumeFile file;
     private long position;

@@ -1,6 +1,5 @@
 package io.kvorum.spi.volume;
 
-import io.kvorum.spi.Experimental;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -16,7 +15,6 @@ import java.util.function.Predicate;
  *
  * @since 1.10
  */
-@Experimental
 public final class Volumes {
     private Volumes() {}
 

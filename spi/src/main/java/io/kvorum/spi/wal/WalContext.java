@@ -1,6 +1,5 @@
 package io.kvorum.spi.wal;
 
-import io.kvorum.spi.Experimental;
 import io.kvorum.spi.runtime.NodeRuntime;
 import io.kvorum.spi.volume.Volume;
 import io.kvorum.spi.volume.Volumes;
@@ -19,7 +18,6 @@ public interface WalContext {
      *
      * @since 1.10
      */
-    @Experimental
     default Volume volume() {
         return Volumes.pinned(Volume.local(), directory());
     }

@@ -15,7 +15,7 @@ import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 
-/** The local file system with faults that a test enables. Any thread. */
+/** The local file system with faults that a test enables. Any thread. Experimental until a third-party plug-in's tests use it. */
 @Experimental
 public class FaultyVolume extends VolumeDecorator {
     private long writtenBytes;

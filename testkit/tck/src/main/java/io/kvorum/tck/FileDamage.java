@@ -10,7 +10,10 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
-/** Damages data in a plug-in's files without knowing their format. The files are changed in place, so they may be open or mapped. */
+/**
+ * Damages data in a plug-in's files without knowing their format. The files are changed in place, so they may be open or mapped.
+ * Experimental until a third-party plug-in's tests use it.
+ */
 @Experimental
 public final class FileDamage {
     private static final int MARKER_BYTES = 8;

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * Holds back the lanes of a {@link ThreadedRuntime} while the test's thread makes further calls. A lane can stop at a <i>pause point</i>:
  * before a task, and before the task opens, syncs, renames or deletes a file on the {@link FaultyVolume}. It continues to its next point
  * when the test's thread and all other lanes are waiting, so a plug-in that waits for its own lane is only delayed.
+ * Experimental until a third-party plug-in's tests use it.
  */
 @Experimental
 public final class LaneHolder {

@@ -9,7 +9,7 @@ import net.jqwik.api.lifecycle.PropertyLifecycleContext;
 
 /**
  * Gives every jqwik property the seed in the system property {@code kvorum.property.seed}, if that is set. jqwik has no such setting,
- * and finds this class through {@code ServiceLoader}.
+ * and finds this class through {@code ServiceLoader}. Experimental until a third-party plug-in's tests use it.
  */
 @Experimental
 public final class PropertySeed implements AroundPropertyHook {

@@ -19,7 +19,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.random.RandomGenerator;
 
-/** A TCP relay on the loopback interface that does to a byte stream whatever a network may do. It never alters a byte. Thread-safe. */
+/**
+ * A TCP relay on the loopback interface that does to a byte stream whatever a network may do. It never alters a byte. Thread-safe.
+ * Experimental until a third-party plug-in's tests use it.
+ */
 @Experimental
 public final class Relay implements AutoCloseable {
     /** The direction of a connection's bytes. */

@@ -13,7 +13,7 @@ import org.opentest4j.TestAbortedException;
 /**
  * Owns the seed and the relays of one test of a transport, and reports its outcome. A failure shows what happened and what the relays did.
  * It then quotes the rule of a {@link #violation}, or else the test's rule if it has only one. A skipped test prints its reason, because
- * build tools show only their number.
+ * build tools show only their number. Experimental until a third-party plug-in's tests use it.
  */
 @Experimental
 public final class TransportReporter implements TestExecutionExceptionHandler, AfterEachCallback {

@@ -2,7 +2,10 @@ package io.kvorum.tck;
 
 import io.kvorum.spi.Experimental;
 
-/** A failure that states its facts first, and then the rule that they violate, if they decide it. It gives no advice. */
+/**
+ * A failure that states its facts first, and then the rule that they violate, if they decide it. It gives no advice.
+ * Experimental until a third-party plug-in's tests use it.
+ */
 @Experimental
 public final class Violation extends AssertionError {
     /** Stands for the rule if the facts fit several. */

@@ -10,7 +10,6 @@ public abstract class VolumeContract {
      * Whether the plug-in does all I/O through its context's volume, and all background work on the runtime's lanes. The tests then
      * simulate power failures, and inject I/O errors and full disks without further overrides.
      */
-    @Experimental
     protected boolean usesVolume() {
         return false;
     }

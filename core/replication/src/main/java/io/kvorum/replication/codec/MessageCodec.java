@@ -5,7 +5,10 @@ import io.kvorum.spi.Bytes;
 import io.kvorum.spi.Experimental;
 import io.kvorum.spi.MemberId;
 
-/** The wire format of a protocol, including the shared messages of {@link PeerMessage}. Any thread. */
+/**
+ * The wire format of a protocol, including the shared messages of {@link PeerMessage}. Any thread.
+ * Experimental until a third protocol, besides Raft and Paxos, uses it unchanged.
+ */
 @Experimental
 public interface MessageCodec {
     /** A message is the concatenation of both parts. The shared part holds payloads, which are not copied for each receiver. */

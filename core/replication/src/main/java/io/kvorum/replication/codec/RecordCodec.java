@@ -27,6 +27,7 @@ import java.util.stream.Stream;
  * Derives a wire format from records, so that a prototype needs no encoding code. A component may be a {@code long}, {@code int},
  * {@code boolean}, enum, {@code String}, {@link Bytes}, list or record. It copies payloads, and any change to the records changes the
  * format; a protocol that needs top speed or rolling upgrades implements {@link MessageCodec} itself.
+ * Experimental until a third protocol, besides Raft and Paxos, uses it unchanged.
  */
 @Experimental
 public final class RecordCodec implements MessageCodec {

@@ -57,7 +57,7 @@ import java.util.function.Function;
  *
  * <p>What other threads ask goes to the protocol lane through bounded mailboxes. When one is full a
  * proposal, read or change is refused as {@link ProposalFailure.Overloaded}, and a message of a member is dropped, as a
- * network might drop it.
+ * network might drop it. Experimental until a third protocol, besides Raft and Paxos, uses it unchanged.
  */
 @Experimental
 public final class ProtocolDriver implements Consensus {

@@ -7,7 +7,7 @@ import java.util.List;
 
 /**
  * A message between members. The records here serve forwarding, reads and snapshots in every protocol; a protocol adds its own. Messages
- * may be lost, delayed, duplicated and reordered.
+ * may be lost, delayed, duplicated and reordered. Experimental until a third protocol, besides Raft and Paxos, uses it unchanged.
  */
 @Experimental
 public interface PeerMessage {

@@ -37,6 +37,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The log has no gaps, its terms never decrease, and overwriting an entry discards all later ones. A leader must begin its term with a
  * {@link LogEntry.Kind#BLANK} entry, and must append forwarded commands only in the term in which they were sent.
+ * Experimental until a third protocol, besides Raft and Paxos, uses it unchanged.
  */
 @Experimental
 public abstract class Protocol {

@@ -22,6 +22,7 @@ import java.util.random.RandomGenerator;
 /**
  * The state of one member in any protocol. The driver persists the term, the vote, the {@linkplain #setDurableValue durable value} and
  * the log as they change, and sends the outbox's promises only after that.
+ * Experimental until a third protocol, besides Raft and Paxos, uses it unchanged.
  */
 @Experimental
 public class Replica {

@@ -19,6 +19,7 @@ import java.util.function.ToLongFunction;
 /**
  * Sends a leader's entries to its followers, with flow control and retransmission: from memory, from the log on disk, or as a snapshot. The
  * protocol supplies the messages and the quorum rule. One instance serves one term.
+ * Experimental until a third protocol, besides Raft and Paxos, uses it unchanged.
  */
 @Experimental
 public abstract class Replicator {

@@ -13,7 +13,7 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Threads that repeat a read while the scenario continues. */
+/** Threads that repeat a read while the scenario continues. Experimental until plug-in authors need to call it. */
 @Experimental
 public final class ConcurrentReads {
     private static final int THREADS = 3;

@@ -5,7 +5,7 @@ import io.kvorum.spi.Experimental;
 import io.kvorum.tck.Violation;
 import java.util.List;
 
-/** Compares long lists of rows or records with a short message. */
+/** Compares long lists of rows or records with a short message. Experimental until plug-in authors need to call it. */
 @Experimental
 public final class Differences {
     private static final int SHOWN = 3;

@@ -3,7 +3,7 @@ package io.kvorum.tck.search;
 import io.kvorum.spi.Experimental;
 import java.util.stream.LongStream;
 
-/** How much work the search does. Fewer seeds than the default shorten its other phases too. */
+/** How much work the search does. Fewer seeds than the default shorten its other phases too. Experimental until plug-in authors need to call it. */
 @Experimental
 public final class Effort {
     /** Reaches each scale of {@link Sizes} with and without kills. */

@@ -16,7 +16,7 @@ import java.util.function.Consumer;
 
 /**
  * Repeats operations of a plug-in, and fails if one stops working, or if the plug-in holds more and more of a {@link Resource}. One
- * thread.
+ * thread. Experimental until plug-in authors need to call it.
  */
 @Experimental
 public final class Leaks {

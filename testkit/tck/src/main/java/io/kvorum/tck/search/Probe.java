@@ -15,7 +15,10 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
-/** Tells the search what a running scenario is doing, so that an exception or a hang is blamed on the right rule. */
+/**
+ * Tells the search what a running scenario is doing, so that an exception or a hang is blamed on the right rule.
+ * Experimental until plug-in authors need to call it.
+ */
 @Experimental
 public class Probe {
     static final String FIRST_START = "the first start";

@@ -3,7 +3,10 @@ package io.kvorum.tck.search;
 import io.kvorum.spi.Experimental;
 import java.util.concurrent.TimeUnit;
 
-/** Shows that a long search is still running, with at most one line in ten seconds. One thread. */
+/**
+ * Shows that a long search is still running, with at most one line in ten seconds. One thread.
+ * Experimental until plug-in authors need to call it.
+ */
 @Experimental
 public final class Progress {
     private static final long INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(10);

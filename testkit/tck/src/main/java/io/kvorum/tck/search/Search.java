@@ -18,6 +18,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
  * that rule, so test reports name the right one; one more test is for {@link Violation#NO_RULE}.
  *
  * <p>The system property {@code kvorum.search.seed} sets the first seed, and {@code kvorum.search.seeds} their number.
+ * Experimental until plug-in authors need to call it.
  */
 @Experimental
 public final class Search implements BeforeEachCallback {

@@ -11,7 +11,10 @@ import java.util.SplittableRandom;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
-/** Draws the sizes and the mix of steps for one seed. Consecutive seeds take turns at the scales, so a few seeds reach all of them. */
+/**
+ * Draws the sizes and the mix of steps for one seed. Consecutive seeds take turns at the scales, so a few seeds reach all of them.
+ * Experimental until plug-in authors need to call it.
+ */
 @Experimental
 public final class Sizes {
     /** The largest value or record that the search writes, if the plug-in's limit allows it. */

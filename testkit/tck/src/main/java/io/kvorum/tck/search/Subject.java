@@ -7,7 +7,7 @@ import java.util.List;
 
 /**
  * Adapts an extension point to the search. The implementing class has a {@code main} method, which passes an instance to
- * {@link Search#serve}.
+ * {@link Search#serve}. Experimental until plug-in authors need to call it.
  */
 @Experimental
 public interface Subject<S extends Step<S>> {

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.Test;
  * sample three times and half-closes the stream; after each step it waits for the inner calls, and for timers of up to a second. A response
  * fails the test if it follows from keys that another context has read or written. The tasks and timers that a call starts count as that
  * call's until it ends. The kit changes no keys meanwhile, so it does not see what a service does with later watch events.
+ * Experimental until a third-party service uses it.
  *
  * @since 1.15
  */

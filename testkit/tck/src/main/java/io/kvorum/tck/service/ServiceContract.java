@@ -25,6 +25,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /**
  * The rules for unary methods (SVC-1 to SVC-5), over scripted inner services and without a server. Extend it, and provide your factory and
  * a request for each unary method. {@link HostedServiceContract} runs them on a real member, and also tests streams.
+ * Experimental until a third-party service uses it.
  *
  * @since 1.14
  */

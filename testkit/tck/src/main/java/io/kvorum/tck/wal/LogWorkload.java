@@ -24,7 +24,10 @@ import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
-/** Appends, syncs and releases. After a crash, the log must be a gapless part of the history with all synced, unreleased records. */
+/**
+ * Appends, syncs and releases. After a crash, the log must be a gapless part of the history with all synced, unreleased records.
+ * Experimental until a third-party plug-in's tests use it.
+ */
 @Experimental
 public final class LogWorkload implements PowerFailureSearch.Workload {
     private final SplittableRandom random;

@@ -21,6 +21,7 @@ import java.util.regex.Pattern;
 /**
  * Crashes a plug-in at every step that follows the creation, rename or deletion of a file, and then at random steps. Those changes may
  * need much data, so the first phase crashes copies of the disk while the plug-in continues on the original.
+ * Experimental until a third-party plug-in's tests use it.
  */
 @Experimental
 public final class PowerFailureSearch {

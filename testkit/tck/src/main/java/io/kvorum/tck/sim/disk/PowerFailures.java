@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 
 /**
  * Crashes a component on a simulated volume at random steps, also during recovery. The system property {@code kvorum.pageloss.images} sets
- * the number of crashes, and {@code kvorum.pageloss.seed} the first seed.
+ * the number of crashes, and {@code kvorum.pageloss.seed} the first seed. Experimental until a third-party plug-in's tests use it.
  */
 @Experimental
 public final class PowerFailures {

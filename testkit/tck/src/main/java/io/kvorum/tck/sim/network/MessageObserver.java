@@ -4,7 +4,7 @@ import io.kvorum.spi.Bytes;
 import io.kvorum.spi.Experimental;
 import io.kvorum.spi.MemberId;
 
-/** Sees what members send over a {@link SimulatedNetwork}. */
+/** Sees what members send over a {@link SimulatedNetwork}. Experimental until a third-party consensus plug-in uses it. */
 @Experimental
 @FunctionalInterface
 public interface MessageObserver {

@@ -15,6 +15,7 @@ import io.kvorum.server.Kvorum;
 import io.kvorum.testing.Await;
 import io.kvorum.testing.TestCluster;
 import io.kvorum.testing.TestMember;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -117,6 +118,23 @@ final class BootstrapIT {
         } finally {
             cluster.discard(stranger);
         }
+    }
+
+    @Test
+    @Tag("deep")
+    void c65_anAddedMemberThatStartsAsAFounderIsToldHowToJoin(@TempDir Path elsewhere) throws IOException {
+        TestMember newcomer = cluster.newMember("n7");
+        add(newcomer);
+        newcomer.launch("--initial-cluster=" + cluster.initialCluster());
+        Await.until(newcomer::log, () -> newcomer.log().contains("request cluster ID mismatch"));
+        assertThat(newcomer.log()).contains("without --initial-cluster-state=existing", "delete the data directory");
+
+        newcomer.kill();
+        Files.move(newcomer.dataDirectory(), elsewhere.resolve("founded"));
+        cluster.join(newcomer);
+        newcomer.awaitReady();
+        remove(newcomer);
+        cluster.discard(newcomer);
     }
 
     @Test

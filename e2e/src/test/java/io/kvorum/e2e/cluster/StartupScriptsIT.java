@@ -26,6 +26,7 @@ final class StartupScriptsIT {
             TestMember outsider = cluster.newMember("outsider", "--log-format=json", "--initial-cluster-token=other");
             outsider.launch("--initial-cluster=" + cluster.initialCluster());
             awaitLine(outsider, "\"error\":\"cluster ID mismatch\"");
+            awaitLine(outsider, "started without --initial-cluster-state=existing");
         }
     }
 

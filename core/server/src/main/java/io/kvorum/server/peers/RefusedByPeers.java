@@ -56,8 +56,10 @@ final class RefusedByPeers implements Consumer<PeerRefusal> {
     private static String message(PeerRefusal.Reason reason) {
         return switch (reason) {
             case CLUSTER_MISMATCH ->
-                "request cluster ID mismatch: a peer belongs to a different cluster; check the peer"
-                        + " URLs and --initial-cluster-token of both members";
+                "request cluster ID mismatch: a peer belongs to a different cluster. If one of the two was added"
+                        + " with \"member add\" but started without --initial-cluster-state=existing, stop that member,"
+                        + " delete the data directory that it has created, and start it with that flag. Otherwise check"
+                        + " the peer URLs and --initial-cluster-token of both members";
             case CONSENSUS_MISMATCH ->
                 "a peer runs a different consensus algorithm; start both members with the same --consensus";
             case VERSION ->

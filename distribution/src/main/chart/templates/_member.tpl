@@ -144,6 +144,9 @@ instead. A rule of the operator replaces this one.
 - name: KVORUM_JAVA_OPTS
   value: {{ . | quote }}
 {{- end }}
+{{- with .Values.garbageCollector }}
+- {name: KVORUM_COLLECTOR, value: {{ . | quote }}}
+{{- end }}
 {{- range .Values.extraEnv | default list }}
 - name: {{ .name | quote }}
   {{- if .valueFrom }}

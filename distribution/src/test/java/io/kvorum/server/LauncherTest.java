@@ -18,6 +18,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -159,12 +160,96 @@ final class LauncherTest {
     @ParameterizedTest
     @CsvSource({"1024, -Xmx1g, Serial", "1536, -Xmx1g, G1", "2048, -Xmx1800m, Serial"})
     void theMemoryLimitMustLeaveRoomBesideTheHeap(long mebibytes, String heap, String collector) throws Exception {
-        Files.writeString(
-                home.resolve("bin/shared.sh"),
-                "memory_limits() { echo 99999999999 /a; echo " + (mebibytes << 20) + " /a/b; }",
-                StandardOpenOption.APPEND);
+        limitMemory(mebibytes << 20);
 
         assertThat(launch(0, TWO_CORES + heap)).contains("-XX:+Use" + collector + "GC");
+    }
+
+    @Test
+    void theHeapIsHalfOfALimitThatTheJvmMisses() throws Exception {
+        limitMemory(512 << 20);
+        String half = "-XX:MaxHeapSize=" + (256 << 20);
+        boolean mayMiss = OS.LINUX.isCurrentOs() && Runtime.version().feature() < 25;
+
+        assertThat(launch(0, "").contains(half)).isEqualTo(mayMiss);
+        assertThat(launch(0, "-Xmx300m")).contains("-XX:MaxHeapSize=" + (300 << 20));
+        assertThat(launch(0, "-XX:MaxRAM=1g")).contains("-XX:MaxHeapSize=" + (512 << 20));
+        assertThat(launch(0, "-XX:-UseContainerSupport")).doesNotContain(half);
+        variables.put("JAVA_TOOL_OPTIONS", "-XX:MaxRAM=1g");
+        assertThat(launch(0, "")).contains("-XX:MaxHeapSize=" + (512 << 20));
+    }
+
+    @Test
+    void aLimitAboveTheMachinesMemoryDoesNotEnlargeTheHeap() throws Exception {
+        limitMemory(1L << 50);
+
+        assertThat(launch(0, "")).doesNotContain("MaxRAM=" + (1L << 50));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "-Xms2g -Xmx2g, --name=a, 'options for the collector or its generations are changed: -Xms2g'",
+        "-Xmx1g -XX:MaxGCPauseMillis=50, --name=a, 'are changed: -XX:MaxGCPauseMillis=50'",
+        "-Xmx1g -XX:ActiveProcessorCount=1, --name=a, fewer than two cores",
+        "-Xmx512m, --name=a, heap is below 1 GiB",
+        "-Xmx1g -XX:MaxRAM=1280m, --name=a, less than 512 MiB",
+        "-Xmx1g, --storage=memory, memory storage"
+    })
+    void theServerIsToldWhyItHasTheSerialCollector(String javaOptions, String argument, String reason)
+            throws Exception {
+        wrapJava("echo \"$_kv_serial_reason\" >\"$JAVA_HOME/reason\"");
+
+        assertThat(launch(0, TWO_CORES + javaOptions, argument))
+                .contains("-XX:+UseSerialGC")
+                .doesNotContain("kvorum: warning");
+        assertThat(directory.resolve("reason")).content().contains(reason);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"-XX:MaxGCPauseMilis=50, Unrecognized VM option 'MaxGCPauseMilis=50'", "-Xmn1x, -Xmn1x", "Xmn1g, Xmn1g"
+    })
+    void aMistypedOptionForG1IsReported(String option, String error) throws Exception {
+        Files.writeString(options, "#G1: " + option + "\n", StandardOpenOption.APPEND);
+
+        String output = launch(0, TWO_CORES + "-Xmx1g");
+
+        assertThat(output).contains("-XX:+UseSerialGC");
+        assertThat(output.lines().findFirst().orElseThrow()).contains("kvorum: warning", "#G1:", error);
+    }
+
+    @Test
+    void aVariableSelectsTheCollectorWhateverTheConditions() throws Exception {
+        variables.put("KVORUM_COLLECTOR", "g1");
+        assertThat(launch(0, "-XX:ActiveProcessorCount=1 -Xms256m -Xmx256m -XX:MaxGCPauseMillis=50"))
+                .contains("-XX:+UseG1GC", "kvorum.marking = true", "MaxGCPauseMillis=50")
+                .contains("InitialHeapSize=" + (256 << 20));
+        assertThat(launch(0, "-XX:+UseParallelGC")).doesNotContain("kvorum.marking");
+        variables.put("JAVA_TOOL_OPTIONS", "-Xms128m");
+        assertThat(launch(0, "")).contains("-XX:+UseG1GC", "InitialHeapSize=" + (128 << 20));
+
+        variables.remove("JAVA_TOOL_OPTIONS");
+        variables.put("KVORUM_COLLECTOR", "serial");
+        assertThat(launch(0, TWO_CORES + "-Xmx1g")).contains("-XX:+UseSerialGC");
+        variables.put("KVORUM_COLLECTOR", "zgc");
+        assertThat(launch(1, "")).contains("KVORUM_COLLECTOR", "g1 or serial");
+    }
+
+    /** The recipe of the manual. */
+    @Test
+    void theSerialCollectorsYoungGenerationCanBeEnlarged() throws Exception {
+        assertThat(launch(0, TWO_CORES + "-Xmx512m -Xms256m -Xmn128m"))
+                .contains("-XX:+UseSerialGC", "-XX:NewSize=" + (128 << 20), "-XX:MaxNewSize=" + (128 << 20));
+    }
+
+    /** The scripts pose as updates of Java 17 with and without the option. */
+    @Test
+    void theNativeHeapIsTrimmedIfTheJvmHasTheOption() throws Exception {
+        String version = "[ \"$1\" != -Xinternalversion ] || exec echo 'OpenJDK JRE (17.0.1+1)'\n";
+
+        wrapJava(version + "echo \"$*\"; exit");
+        assertThat(launch(0, "")).contains("-XX:TrimNativeHeapInterval=10000");
+        wrapJava(version + "case $* in *Trim*) exit 1 ;; esac; echo \"$*\"; exit");
+        assertThat(launch(0, "")).contains("io.kvorum.server.Main");
     }
 
     /** With large values, a follower ran out of heap under G1 when it received a snapshot. */
@@ -314,6 +399,22 @@ final class LauncherTest {
         assertThat(output.contains("com.sun.management.example = 1")).as(output).isEqualTo(isMember);
     }
 
+    private void limitMemory(long bytes) throws IOException {
+        Files.writeString(
+                home.resolve("bin/shared.sh"),
+                "memory_limits() { echo 9999999999999999 /a; echo " + bytes + " /a/b; }",
+                StandardOpenOption.APPEND);
+    }
+
+    /** Runs these shell commands before each start of Java. */
+    private void wrapJava(String commands) throws IOException {
+        Path java = Files.writeString(
+                Files.createDirectories(directory.resolve("bin")).resolve("java"),
+                "#!/bin/sh\n%s\nexec '%s/bin/java' \"$@\"\n".formatted(commands, System.getProperty("java.home")));
+        assertThat(java.toFile().setExecutable(true)).isTrue();
+        variables.put("JAVA_HOME", directory.toString());
+    }
+
     private String launch(int expectedStatus, String javaOptions, String... arguments) throws Exception {
         Path log = directory.resolve("log");
         ProcessBuilder builder = new ProcessBuilder(
@@ -321,8 +422,8 @@ final class LauncherTest {
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile());
         builder.command().addAll(List.of(arguments));
-        builder.environment().putAll(variables);
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
+        builder.environment().putAll(variables);
         builder.environment()
                 .put(
                         "KVORUM_JAVA_OPTS",

@@ -50,6 +50,7 @@ final class HeapIT {
                     () -> "a full collection\n" + text(collections),
                     () -> COLLECTION.matcher(text(collections)).find());
             Await.until(server::log, () -> server.log().contains("collector=serial"));
+            assertThat(server.log()).contains("reason=the JVM sees fewer than two cores", "set KVORUM_COLLECTOR=g1");
         }
     }
 
@@ -65,6 +66,16 @@ final class HeapIT {
 
             assertThat(text(collections)).doesNotContain("Pause Full");
             assertThat(server.log()).contains("collector=G1").doesNotContain("starting slowly");
+        }
+    }
+
+    @Test
+    void theVariableThatTheLogAdvisesSelectsG1() {
+        try (ServerProcess server =
+                ServerProcess.in(directory).variable("KVORUM_COLLECTOR", "g1").start()) {
+            Await.until(server::log, () -> server.log().contains("using garbage collector"));
+
+            assertThat(server.log()).contains("collector=G1").doesNotContain("KVORUM_COLLECTOR");
         }
     }
 

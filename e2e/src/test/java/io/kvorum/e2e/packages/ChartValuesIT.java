@@ -53,6 +53,7 @@ final class ChartValuesIT {
                 "tls.issuer=ca",
                 "runAs.user=0",
                 "runAs.group=staff",
+                "garbageCollector=zgc",
                 "extraEnv[0].value=1",
                 "extraPorts[0].port=6379",
                 "extraPorts[0].name=redis,extraPorts[0].port=2380"
@@ -81,6 +82,14 @@ final class ChartValuesIT {
         Tree set = Tree.read(Chart.template(directory, List.of("--values=" + values)), "StatefulSet");
         assertThat(set.text("spec", "replicas")).isEqualTo("5");
         assertThat(Chart.render(directory, "replicas=0")).content().contains("replicas: 0");
+    }
+
+    @Test
+    void theCollectorCanBeSelectedAndTuned() throws IOException {
+        assertThat(Chart.render(directory, "garbageCollector=null")).content().doesNotContain("KVORUM_COLLECTOR");
+        assertThat(Chart.render(directory, "garbageCollector=g1", "javaOptions=-XX:MaxGCPauseMillis=50"))
+                .content()
+                .contains("{name: KVORUM_COLLECTOR, value: \"g1\"}", "value: \"-XX:MaxGCPauseMillis=50\"");
     }
 
     @Test

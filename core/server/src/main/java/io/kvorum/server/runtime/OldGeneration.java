@@ -10,6 +10,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
+import org.slf4j.spi.LoggingEventBuilder;
 
 /**
  * Requests collections of the old generation, which are also the only time that the heap shrinks. The serial collector of Java 25 would
@@ -69,10 +70,16 @@ public final class OldGeneration {
                 .map(collector -> collector.getName().split(" ")[0])
                 .findFirst()
                 .orElse("unknown");
-        LogFields.at(LoggerFactory.getLogger(OldGeneration.class), Level.INFO)
+        LoggingEventBuilder event = LogFields.at(LoggerFactory.getLogger(OldGeneration.class), Level.INFO)
                 .addKeyValue(
-                        "collector", Map.of("Copy", "serial", "PS", "parallel").getOrDefault(name, name))
-                .log("using garbage collector");
+                        "collector", Map.of("Copy", "serial", "PS", "parallel").getOrDefault(name, name));
+        // Set by the launcher, unless the operator has selected the collector.
+        String reason = System.getenv().getOrDefault("_kv_serial_reason", "");
+        if (name.equals("Copy") && !reason.isEmpty()) {
+            event = event.addKeyValue("reason", reason.strip())
+                    .addKeyValue("hint", "for G1's shorter pauses, remove that cause or set KVORUM_COLLECTOR=g1");
+        }
+        event.log("using garbage collector");
     }
 
     private void run(CountDownLatch started, Supplier<MemberLoad> load, Runnable firstCheck) {

@@ -12,7 +12,7 @@ import java.util.TreeMap;
 /** Settings from variables (C2): {@code ETCD_NAME}, and {@code KVORUM_NAME}, which wins over it. */
 public final class EnvironmentVariables {
     /** Read by the launcher, not by the server. */
-    private static final List<String> OF_LAUNCHER = List.of("KVORUM_JAVA_OPTS", "KVORUM_HOME");
+    private static final List<String> OF_LAUNCHER = List.of("KVORUM_JAVA_OPTS", "KVORUM_COLLECTOR", "KVORUM_HOME");
 
     private final Map<String, String> variables;
 

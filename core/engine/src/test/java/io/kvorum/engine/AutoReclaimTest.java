@@ -117,9 +117,11 @@ final class AutoReclaimTest {
     }
 
     @Test
-    void corruptAndOtherMembersAlarmsStay() {
+    void corruptAndAnOperatorsAlarmWithoutAMemberIdStay() {
         start(3, reclaiming(QUOTA, Long.MAX_VALUE, RETENTION));
-        List<AlarmMember> staying = List.of(alarm(7, AlarmType.NOSPACE), alarm(2, AlarmType.CORRUPT));
+        List<AlarmMember> staying = List.of(alarm(0, AlarmType.NOSPACE), alarm(2, AlarmType.CORRUPT));
+        // A restored snapshot has the alarms of another cluster's members.
+        raise(alarm(7, AlarmType.NOSPACE));
         raise(alarm(2, AlarmType.NOSPACE));
         staying.forEach(this::raise);
         world.run(Duration.ofSeconds(10));
@@ -128,7 +130,7 @@ final class AutoReclaimTest {
     }
 
     @Test
-    void theAlarmOfAMemberWithoutTheFlagStays() {
+    void theAlarmOfAMemberWithoutTheFlagEndsToo() {
         start(
                 2,
                 config -> config.member().id().value() == 1
@@ -138,7 +140,7 @@ final class AutoReclaimTest {
         raise(alarm(2, AlarmType.NOSPACE));
         world.run(Duration.ofSeconds(10));
 
-        assertThat(alarms()).containsExactly(alarm(2, AlarmType.NOSPACE));
+        assertThat(alarms()).isEmpty();
     }
 
     @Test

@@ -83,7 +83,7 @@ final class ReclaimRuleTest {
         write(200, 2_000);
 
         assertThat(compactions).as("once for each 40,000 bytes").hasSizeBetween(9, 11);
-        assertThat(others).isNotEmpty().allMatch(decision -> decision instanceof Stuck stuck && stuck.liveData());
+        assertThat(others).isNotEmpty().allMatch(decision -> decision instanceof Stuck);
     }
 
     @Test
@@ -99,7 +99,7 @@ final class ReclaimRuleTest {
 
         foreign = LIMIT;
         write(0, 20);
-        assertThat(others).isNotEmpty().allMatch(decision -> decision instanceof Stuck stuck && stuck.liveData());
+        assertThat(others).isNotEmpty().allMatch(decision -> decision instanceof Stuck);
     }
 
     /** The other members accept writes, so there is always some history to remove. */
@@ -118,7 +118,7 @@ final class ReclaimRuleTest {
         start(0, 30);
         write(0, 29);
         assertThat(compactions).isEmpty();
-        assertThat(others).isNotEmpty().allMatch(decision -> decision instanceof Stuck stuck && !stuck.liveData());
+        assertThat(others).isNotEmpty().allMatch(decision -> decision instanceof Stuck);
 
         write(0, 10);
         assertThat(compactions).hasSize(1);

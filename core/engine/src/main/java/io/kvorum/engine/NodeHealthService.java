@@ -3,6 +3,7 @@ package io.kvorum.engine;
 import io.kvorum.api.NodeHealth;
 import io.kvorum.api.etcdserverpb.AlarmMember;
 import io.kvorum.api.etcdserverpb.Member;
+import io.kvorum.engine.admission.SpaceCheck;
 import io.kvorum.engine.cluster.KnownLeader;
 import io.kvorum.engine.config.EngineConfig;
 import io.kvorum.engine.progress.ProgressMonitor;
@@ -20,6 +21,7 @@ final class NodeHealthService implements NodeHealth {
     private final BooleanSupplier users;
     private final PeerTransport peers;
     private final ProgressMonitor progress;
+    private final SpaceCheck space;
 
     /** @param users whether they are switched on */
     NodeHealthService(
@@ -28,7 +30,9 @@ final class NodeHealthService implements NodeHealth {
             KnownLeader leader,
             BooleanSupplier users,
             PeerTransport peers,
-            ProgressMonitor progress) {
+            ProgressMonitor progress,
+            SpaceCheck space) {
+        this.space = space;
         this.progress = progress;
         this.config = config;
         this.cluster = cluster;
@@ -54,7 +58,7 @@ final class NodeHealthService implements NodeHealth {
 
     @Override
     public List<AlarmMember> alarms() {
-        return progress.alarms();
+        return space.withAlarm(progress.alarms());
     }
 
     @Override

@@ -130,7 +130,7 @@ record ServiceWiring(
     Consumer<Services.Builder> servicesWithoutRpcs(Passwords passwords) {
         Authorization usersV2 = new Authorization(core.state.usersV2(), passwords);
         NodeHealth health = new NodeHealthService(
-                core.config, cluster(), core.leader, core.callers::areAsked, core.peers, core.progress);
+                core.config, cluster(), core.leader, core.callers::areAsked, core.peers, core.progress, core.space);
         KeysV2 keysV2 = keysV2(usersV2);
         return services -> services.add(NodeHealth.class, health)
                 .add(KeysV2.class, keysV2)

@@ -3,6 +3,7 @@ package io.kvorum.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.kvorum.api.Cluster;
 import io.kvorum.api.Maintenance;
 import io.kvorum.api.NodeHealth;
 import io.kvorum.api.RequestContext;
@@ -11,6 +12,7 @@ import io.kvorum.api.answer.WatchAnswer;
 import io.kvorum.api.etcdserverpb.AlarmMember;
 import io.kvorum.api.etcdserverpb.AlarmRequest;
 import io.kvorum.api.etcdserverpb.AlarmType;
+import io.kvorum.api.etcdserverpb.MemberRemoveRequest;
 import io.kvorum.api.etcdserverpb.WatchRequest;
 import io.kvorum.engine.config.CompactionPace;
 import io.kvorum.engine.config.EngineConfig;
@@ -23,6 +25,8 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code --auto-reclaim} with a quota of 1 MiB, and values of a hundredth of that. */
 final class AutoReclaimTest {
@@ -71,6 +75,146 @@ final class AutoReclaimTest {
         world.run(Duration.ofSeconds(10));
 
         IntStream.range(0, 60).forEach(i -> keys.put("k" + i, VALUE));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theAlarmOfAKilledMemberEndsWithItsCause(boolean removed) {
+        start(3, reclaiming(QUOTA, Long.MAX_VALUE, RETENTION));
+        KeyCalls burst = new KeyCalls(world, 3);
+        assertThatThrownBy(() -> IntStream.range(0, 110).forEach(i -> burst.put("k", VALUE)))
+                .hasMessageContaining("database space exceeded");
+        world.simulation.settle();
+        assertThat(alarms()).containsExactly(alarm(3, AlarmType.NOSPACE));
+        world.node(3).runtime().crash();
+        if (removed) {
+            world.call(
+                    world.node(1).service(Cluster.class)::memberRemove,
+                    MemberRemoveRequest.newBuilder().setID(3).build());
+        }
+        world.run(RETENTION.plusSeconds(4));
+
+        assertThat(alarms()).isEmpty();
+        put("k");
+    }
+
+    /** A third of the quota is free, so only the burst is a reason to compact, and it is over before a removal could finish. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aBurstGetsTheSpaceOfAFewLargeValuesThatWereDeletedOrShrunk(boolean shrunk) {
+        start(3, reclaiming(4 * QUOTA, Long.MAX_VALUE, Duration.ofSeconds(30)));
+        String large = "v".repeat(60_000);
+        IntStream.range(0, 5_000).forEach(i -> keys.put("small" + i, ""));
+        IntStream.range(0, 45).forEach(i -> keys.put("k" + i, large));
+        world.run(Duration.ofMinutes(1));
+        if (shrunk) {
+            IntStream.range(0, 45).forEach(i -> keys.put("k" + i, ""));
+        } else {
+            IntStream.range(0, 45).forEach(i -> keys.delete("k" + i));
+        }
+        world.run(Duration.ofSeconds(35));
+        assertThat(compactions()).isZero();
+
+        IntStream.range(0, 30).forEach(i -> keys.put("new" + i, large));
+        world.run(Duration.ofSeconds(2));
+        assertThat(world.node(1).storage().stats().inUse()).isLessThan(3 * QUOTA);
+        assertThat(alarms()).isEmpty();
+    }
+
+    @Test
+    void insertsAloneAreNeverCompactedAndTheirAlarmStays() {
+        start(3, reclaiming(QUOTA, Long.MAX_VALUE, RETENTION));
+        fill();
+        world.run(Duration.ofMinutes(1));
+
+        assertThat(compactRevision()).isNegative();
+        assertThat(world.node(1).storage().stats().inUse()).isLessThanOrEqualTo(QUOTA);
+        assertThat(world.nodes.values())
+                .allSatisfy(node -> assertThat(node.service(NodeHealth.class).alarms())
+                        .containsExactly(alarm(1, AlarmType.NOSPACE)));
+    }
+
+    /** There is always some history beyond the retention, which must not suspend the quota for ever. */
+    @Test
+    void theQuotaStopsInsertsAlthoughOneKeyKeepsChanging() {
+        start(1, reclaiming(QUOTA, Long.MAX_VALUE, RETENTION));
+        assertThatThrownBy(() -> IntStream.range(0, 110).forEach(i -> {
+                    keys.put("heartbeat", "");
+                    put("k" + i);
+                }))
+                .hasMessageContaining("database space exceeded");
+        world.run(Duration.ofMinutes(1));
+
+        assertThat(alarms()).hasSize(1);
+    }
+
+    @Test
+    void afterARoundThatFreedLittleTheHistoryStaysUntilManyKeysAreDeleted() {
+        start(1, reclaiming(QUOTA, Long.MAX_VALUE, RETENTION));
+        IntStream.range(0, 85).forEach(i -> put("k" + i));
+        for (int second = 0; second < 60; second++) {
+            keys.put("heartbeat", "");
+            world.run(Duration.ofSeconds(1));
+        }
+        assertThat(compactions()).isOne();
+
+        deleteAll();
+        world.run(RETENTION.plusSeconds(1));
+        assertThat(world.node(1).storage().stats().inUse()).isLessThan(QUOTA / 10);
+    }
+
+    /** A compaction keeps the deletions of its own revision, and these are almost as large as the keys were. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void oneDeletionOfLongKeysWithoutValuesEndsTheOutage(boolean restarted) {
+        start(1, reclaiming(QUOTA, Long.MAX_VALUE, RETENTION));
+        String padding = "/".repeat(2_000);
+        assertThatThrownBy(() -> IntStream.range(0, 600).forEach(i -> keys.put("k" + i + padding, "")))
+                .hasMessageContaining("database space exceeded");
+        deleteAll();
+        if (restarted) {
+            keys.compact(keys.revision());
+            world.run(Duration.ofMillis(500));
+            world.makeDurable(1);
+            world.restart(1, reclaiming(QUOTA, Long.MAX_VALUE, RETENTION), List.of());
+            world.log.lead(new MemberId(1));
+        }
+        world.run(RETENTION.plusSeconds(4));
+        assertThat(alarms()).isEmpty();
+
+        IntStream.range(0, 90).forEach(i -> put("new" + i));
+        assertThat(world.node(1).storage().stats().inUse()).isLessThan(QUOTA);
+        fill();
+    }
+
+    @Test
+    void aMemberWithASmallerQuotaRejectsItsOwnClientsAndListsItsAlarmWhileItIsFull() {
+        start(
+                3,
+                config -> reclaiming(config.member().id().value() == 1 ? QUOTA : 4 * QUOTA, Long.MAX_VALUE, RETENTION)
+                        .apply(config));
+        fill();
+        world.run(Duration.ofSeconds(10));
+
+        new KeyCalls(world, 2).put("k", "");
+        assertThat(alarms()).containsExactly(alarm(1, AlarmType.NOSPACE));
+        assertThat(world.call(world.node(1).service(Maintenance.class)::alarm, AlarmRequest.getDefaultInstance())
+                        .getAlarmsList())
+                .isEqualTo(alarms());
+        assertThatThrownBy(() -> put("k")).hasMessageContaining("database space exceeded");
+
+        deleteAll();
+        world.run(RETENTION.plusSeconds(4));
+        assertThat(alarms()).isEmpty();
+    }
+
+    @Test
+    void aRequestThatIsLargerThanTheQuotaLeavesNoAlarm() {
+        start(1, reclaiming(32 << 10, Long.MAX_VALUE, RETENTION));
+        assertThatThrownBy(() -> keys.put("k", VALUE.repeat(4))).hasMessageContaining("database space exceeded");
+        world.run(Duration.ofSeconds(3));
+
+        assertThat(alarms()).isEmpty();
     }
 
     @Test
@@ -177,6 +321,32 @@ final class AutoReclaimTest {
     @Test
     void aSlowWatcherDoesNotProlongAnOutage() {
         start(1, reclaiming(QUOTA, Long.MAX_VALUE, Duration.ofSeconds(20)));
+        StreamAnswers<WatchAnswer> watcher = watch();
+        IntStream.range(0, 1_500).forEach(i -> keys.put("k", ""));
+        assertThatThrownBy(() -> IntStream.range(0, 110).forEach(i -> keys.put("k", VALUE)))
+                .hasMessageContaining("database space exceeded");
+        readSlowly(watcher, 30);
+
+        put("k");
+    }
+
+    /** More than the quota's margin is free, but too little for the largest request. */
+    @Test
+    void aSlowWatcherYieldsTheRoomThatDisarmingNeeds() {
+        start(1, reclaiming(QUOTA, Long.MAX_VALUE, RETENTION));
+        IntStream.range(0, 70).forEach(i -> put("k" + i));
+        StreamAnswers<WatchAnswer> watcher = watch();
+        IntStream.range(0, 1_500).forEach(i -> keys.put("k-" + i, ""));
+        while (world.node(1).engine().core.space.usedBytes() < QUOTA - (60 << 10)) {
+            keys.put("k", VALUE);
+        }
+        raise(alarm(1, AlarmType.NOSPACE));
+        readSlowly(watcher, 12);
+
+        put("k");
+    }
+
+    private StreamAnswers<WatchAnswer> watch() {
         StreamAnswers<WatchAnswer> watcher = new StreamAnswers<>();
         watcher.room = 1;
         world.node(1)
@@ -186,15 +356,14 @@ final class AutoReclaimTest {
                         .setCreateRequest(WatchedMember.ofPrefix("k"))
                         .build());
         world.simulation.settle();
-        IntStream.range(0, 1_500).forEach(i -> keys.put("k", ""));
-        assertThatThrownBy(() -> IntStream.range(0, 110).forEach(i -> keys.put("k", VALUE)))
-                .hasMessageContaining("database space exceeded");
-        for (int second = 0; second < 30; second++) {
+        return watcher;
+    }
+
+    private void readSlowly(StreamAnswers<WatchAnswer> watcher, int seconds) {
+        for (int second = 0; second < seconds; second++) {
             watcher.read(watcher.elements.size() + 1);
             world.run(Duration.ofSeconds(1));
         }
-
-        put("k");
     }
 
     private void start(int members, UnaryOperator<EngineConfig> settings) {

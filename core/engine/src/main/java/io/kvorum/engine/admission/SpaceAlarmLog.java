@@ -21,7 +21,7 @@ final class SpaceAlarmLog {
                     "the NOSPACE alarm of member {} is active, so writes other than deletions and compactions are rejected."
                             + " Unless that member has logged that its disk is nearly full, the data has reached"
                             + " --quota-backend-bytes: delete keys and compact the history, or raise the quota. Then run"
-                            + " \"kvorumctl alarm disarm\". With --auto-reclaim, that member compacts and disarms by itself",
+                            + " \"kvorumctl alarm disarm\". With --auto-reclaim, the members compact and disarm by themselves",
                     member);
         }
         for (String member : onlyIn(known, active)) {

@@ -24,6 +24,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -63,6 +64,9 @@ public final class SpaceCheck {
     private volatile long pinned;
     private volatile long sampledRemoval = -1;
     private volatile long delayedRemoval = -1;
+    private volatile boolean reclaiming;
+    private volatile long refusedCost;
+    private long uncounted;
 
     /**
      * @param activeAlarms of all members; any thread
@@ -127,6 +131,11 @@ public final class SpaceCheck {
         delayedRemoval = revision;
     }
 
+    /** Whether {@code --auto-reclaim} has history to remove, which suspends the quota in the same way. Any thread. */
+    public void setReclaiming(boolean suspendsQuota) {
+        reclaiming = suspendsQuota;
+    }
+
     /** Begins to look at the size on the apply lane, which is also the one that writes. */
     public void start(Lane applyLane) {
         sample(applyLane);
@@ -148,9 +157,20 @@ public final class SpaceCheck {
         return written;
     }
 
-    /** The NOSPACE alarm that this member raises. */
-    public AlarmMember ownAlarm() {
-        return alarm;
+    /** The ID of any present or former member with a NOSPACE alarm, or 0. An alarm without an ID is an operator's. Any thread. */
+    public long memberAlarm() {
+        return activeAlarms.get().stream()
+                .filter(active -> active.getAlarm() == AlarmType.NOSPACE)
+                .mapToLong(AlarmMember::getMemberID)
+                .reduce(0, (found, next) -> found != 0 ? found : next);
+    }
+
+    /** With {@code --auto-reclaim}, members with more room disarm this one's alarm, so it lists that while it is full. Any thread. */
+    public List<AlarmMember> withAlarm(List<AlarmMember> alarms) {
+        boolean full = refusedCost > 0 && config.compaction().reclaimRetention().isPresent();
+        return full
+                ? Stream.concat(alarms.stream(), Stream.of(alarm)).distinct().toList()
+                : alarms;
     }
 
     /** Counts a command if it is of a kind that needs space. Apply lane. */
@@ -166,15 +186,24 @@ public final class SpaceCheck {
         return writes;
     }
 
+    /** Like {@link #measure}, and leaves so many bytes of the storage uncounted from now on. Apply lane. */
+    public void measureWithout(long bytes) {
+        uncounted = bytes;
+        measure();
+    }
+
     /** Looks the size up at once: other rows may have taken the place of all. Apply lane. */
     public void measure() {
         beforeMeasuring.run();
         StorageStats stats = backend.stats();
-        sampled = stats.inUse();
+        sampled = Math.max(0, stats.inUse() - uncounted);
         pinned = stats.pinned();
         measureDisk();
         writtenSince = 0;
         sampledRemoval = removedRevision.getAsLong();
+        if (!isExceededBy(refusedCost) && !lacksDiskSpace()) {
+            refusedCost = 0;
+        }
     }
 
     private void measureDisk() {
@@ -195,7 +224,7 @@ public final class SpaceCheck {
     public boolean admit(RequestContext context, long cost, Reply<?> reply) {
         boolean mayBeDone = context.retryId().isPresent();
         if (!mayBeDone && isExceededBy(cost)) {
-            refuse(context, reply::fail);
+            refuse(context, cost, reply::fail);
         } else if (cost == 0 || !lacksDiskSpace()) {
             return true;
         } else if (!isSoleVoter.getAsBoolean()) {
@@ -208,14 +237,14 @@ public final class SpaceCheck {
             warn(context);
             return true;
         } else {
-            refuse(context, reply::fail);
+            refuse(context, cost, reply::fail);
         }
         return false;
     }
 
     /** Whether a request of this cost does not fit any more; one that costs nothing always fits. Any thread. */
     public boolean isExceededBy(long cost) {
-        int quotas = sampledRemoval < delayedRemoval ? 2 : 1;
+        int quotas = reclaiming || sampledRemoval < delayedRemoval ? 2 : 1;
         return cost > 0
                 && config.limits().quotaBytes() != Limits.NO_QUOTA
                 && (usedBytes() + cost) / quotas >= config.limits().quotaBytes();
@@ -223,10 +252,11 @@ public final class SpaceCheck {
 
     /** Refuses one whose command was applied, and was one too many. Apply lane. */
     public void refuse(Pending<?, ?> pending) {
-        refuse(pending.context(), pending::fail);
+        refuse(pending.context(), 1, pending::fail);
     }
 
-    private void refuse(RequestContext context, Consumer<KvorumException> refusal) {
+    private void refuse(RequestContext context, long cost, Consumer<KvorumException> refusal) {
+        refusedCost = Math.min(cost, config.limits().quotaBytes() / 4);
         Runnable refuse = () -> refusal.accept(new KvorumException(ErrorCode.NO_SPACE));
         if (activeAlarms.get().contains(alarm)) {
             context.homeExecutor().execute(refuse);

@@ -113,7 +113,9 @@ public final class Holds {
             case QUOTA -> {
                 long margin = quotaBytes / MARGIN_PARTS;
                 // The allowance is that of SpaceCheck.suspendQuotaUntilRemoved.
-                yield new Room(quotaBytes - space.usedBytes(), quotaBytes, margin, margin);
+                // Disarming may need up to a quarter, and a watcher must not prolong the alarm.
+                long wanted = historyAwaited ? quotaBytes / 4 : margin;
+                yield new Room(quotaBytes - space.usedBytes(), quotaBytes, wanted, margin);
             }
             case DISK -> new Room(space.diskRoomBytes(), 0, DISK_MARGIN_BYTES, DISK_NEGLIGIBLE_BYTES);
             case MEMORY -> {

@@ -10,61 +10,57 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Decides when a member with {@code --auto-reclaim} compacts, and when it disarms its alarm. A limit is short when less than a quarter is
- * free, or less than the writers have used in about five seconds. The member then removes at least a third of its history, and measures
- * again, because only the storage knows what that frees. No I/O and no clock; one thread.
+ * Decides when a member with {@code --auto-reclaim} compacts, and when it disarms NOSPACE. A limit is short when less than a quarter is
+ * free, or less than the writers have used in about five seconds. Only the storage knows what a compaction frees, so the member measures
+ * after each round: it removes a third of the obsolete rows beyond the retention, two thirds of the rest, and then all. If even that
+ * leaves the limit short, the member waits until another round may help. No I/O and no clock; one thread.
  */
 final class ReclaimRule {
     private static final double WINDOW_SECONDS = 5;
+    private static final int ROUNDS = 3;
 
     /** No limit grows by more than this multiple of the written rows. Any further loss of room is not due to the writers. */
     private static final int AMPLIFICATION_MAX = 8;
 
     private static final long DISARM_DELAY_NANOS = Duration.ofSeconds(2).toNanos();
-    private static final long SMALL_GAIN_PAUSE_NANOS = Duration.ofSeconds(10).toNanos();
+    private static final long PAUSE_NANOS = Duration.ofSeconds(10).toNanos();
 
-    /**
-     * One limit, in bytes.
-     *
-     * @param disarmRoom the room without which the alarm stays
-     * @param settled whether the measurement shows the effect of all compactions so far
-     */
+    /** One limit, in bytes. The alarms stay without {@code disarmRoom}. It is {@code settled} if it shows the effect of all compactions. */
     record Usage(Resource resource, long free, long limit, double margin, long disarmRoom, boolean settled) {}
 
-    /** The oldest and newest readable revisions, the live keys, the size, and the bytes written since the start. */
-    record Store(long oldest, long revision, long keys, long bytes, long written) {}
-
-    /** @param alarmed whether this member's own NOSPACE alarm is active */
-    record Reading(long nanos, Store store, List<Usage> limits, boolean alarmed) {}
+    /** The oldest and newest readable revisions, the live keys, and the bytes written since the start. */
+    record Reading(
+            long nanos, long oldest, long revision, long keys, long written, List<Usage> limits, boolean alarmed) {}
 
     sealed interface Decision {}
 
-    /** @param kept the least age of the oldest history that remains */
-    record Compact(Usage cause, long revision, Duration kept) implements Decision {}
+    record Compact(Usage cause, long revision, long ageNanos) implements Decision {}
 
     record Disarm() implements Decision {}
 
-    /** No compaction would help, because of live data, or else because the history is younger than the retention. */
-    record Stuck(Usage cause, boolean liveData) implements Decision {}
+    /** Live data and the history within the retention fill a limit. */
+    record Stuck(Usage cause) implements Decision {}
 
-    private final long retentionNanos;
-    private final HistoryTimeline timeline;
+    /** The compaction that was possible when the quota last had room. No removal keeps up with a burst, so the quota waits for it. */
+    long owedRevision = -1;
 
-    /** The recent loss of room, and the recently written bytes; both decay over the window. */
+    /** The recent loss of room. Like the written bytes, it decays over the window. */
     private final Map<Resource, Double> lost = new EnumMap<>(Resource.class);
 
+    private final HistoryTimeline timeline;
     private double written;
     private Reading last;
     private long lastWithoutRoom;
-    private long lastCompaction;
+    private int round;
+    private Reading roundStart;
+    private Sample roundTarget = new Sample(0, 0, 0, 0);
 
-    ReclaimRule(Duration retention, Reading first) {
-        Store store = first.store();
-        retentionNanos = retention.toNanos();
-        timeline = new HistoryTimeline(first.nanos(), store.oldest(), store.revision(), store.bytes());
+    ReclaimRule(HistoryTimeline timeline, Reading first, boolean hasObsolete) {
+        timeline.restart(first, hasObsolete);
+        this.timeline = timeline;
         last = first;
+        roundStart = first;
         lastWithoutRoom = first.nanos();
-        lastCompaction = first.nanos() - SMALL_GAIN_PAUSE_NANOS;
     }
 
     /** Takes the next measurement, which has the same limits in the same order, and returns what is due. */
@@ -73,6 +69,7 @@ final class ReclaimRule {
         if (now.nanos() - lastWithoutRoom >= DISARM_DELAY_NANOS) {
             return Optional.of(new Disarm());
         }
+        round = now.limits().stream().allMatch(usage -> shortfall(usage) < -usage.margin()) ? 0 : round;
         return now.limits().stream()
                 .filter(usage -> shortfall(usage) > 0)
                 .flatMap(usage -> relieve(usage).stream())
@@ -80,22 +77,19 @@ final class ReclaimRule {
     }
 
     private void observe(Reading now) {
-        Store before = last.store();
-        long bytes = now.store().written() - before.written();
-        double deleted = (double) Math.max(0, before.keys() - now.store().keys()) / Math.max(1, before.keys());
-        timeline.add(now.nanos(), now.store().revision(), bytes + deleted * before.bytes());
+        timeline.add(now);
         double decay = StrictMath.exp((last.nanos() - now.nanos()) / 1e9 / WINDOW_SECONDS);
-        written = written * decay + bytes;
+        written = written * decay + (now.written() - last.written());
         for (int i = 0; i < now.limits().size(); i++) {
             Usage usage = now.limits().get(i);
             double loss = Math.max(0, last.limits().get(i).free() - usage.free());
             lost.merge(usage.resource(), loss, (earlier, added) -> earlier * decay + added);
+            if (usage.resource() == Resource.QUOTA && usage.free() > 0) {
+                timeline.target(now, 1).ifPresent(all -> owedRevision = all.revision());
+            }
             if (!now.alarmed() || usage.free() < usage.disarmRoom()) {
                 lastWithoutRoom = now.nanos();
             }
-        }
-        if (now.store().oldest() > before.oldest()) {
-            lastCompaction = now.nanos();
         }
         last = now;
     }
@@ -104,24 +98,28 @@ final class ReclaimRule {
         // A watcher can delay a removal for longer than fast writers take to use what it will free.
         boolean urgent = demand(usage) > Math.max(usage.margin(), usage.free() * WINDOW_SECONDS) && !last.alarmed();
         boolean blocking = usage.free() <= 0 || (last.alarmed() && usage.free() < usage.disarmRoom());
-        List<Sample> history = timeline.after(last.store().oldest());
-        double all = history.isEmpty() ? 0 : history.get(history.size() - 1).bytes();
-        // The less room is left, the smaller the gain that is worth a compaction.
-        boolean justCompacted = last.nanos() - lastCompaction < SMALL_GAIN_PAUSE_NANOS;
-        double gainMin = Math.max(blocking ? 0 : usage.free() / 4.0, justCompacted ? usage.limit() / 64.0 : 0);
-        double wanted = Math.max(Math.max(gainMin, shortfall(usage)), all / 3);
-        Optional<Sample> target = history.stream()
-                .filter(sample -> last.nanos() - sample.nanos() >= retentionNanos && sample.bytes() >= gainMin)
-                .reduce((older, newer) -> older.bytes() >= wanted ? older : newer);
-        if (target.isPresent() && (usage.settled() || urgent)) {
-            Duration kept = Duration.ofNanos(last.nanos() - target.get().nanos());
-            return Optional.of(new Compact(usage, target.get().revision(), kept));
+        int next = urgent || (blocking && round > 0) ? ROUNDS : Math.min(ROUNDS, round + 1);
+        Optional<Sample> target = timeline.target(last, (double) next / ROUNDS)
+                .filter(sample -> (usage.settled() || urgent) && (round < ROUNDS || mayHelp(usage, sample, blocking)));
+        if (target.isPresent() && last.oldest() >= roundTarget.revision()) {
+            round = target.equals(timeline.target(last, 1)) ? ROUNDS : next;
+            roundStart = last;
+            roundTarget = target.get();
         }
-        // The estimate of the history can be low, so it must be far from covering the shortage.
-        boolean liveData = 4 * all < usage.limit() / 4.0 - usage.free();
+        if (last.oldest() < roundTarget.revision()) {
+            return Optional.of(new Compact(usage, roundTarget.revision(), last.nanos() - roundTarget.nanos()));
+        }
         // An idle member that still has room would otherwise warn forever.
-        boolean matters = blocking || (liveData && written >= 1);
-        return usage.settled() && matters ? Optional.of(new Stuck(usage, liveData)) : Optional.empty();
+        boolean matters = blocking || (usage.free() < usage.limit() / 4 && written >= 1);
+        return usage.settled() && matters ? Optional.of(new Stuck(usage)) : Optional.empty();
+    }
+
+    /** Much was written or deleted since the last round, or the member is full. Then it pauses longer if others still accept writes. */
+    private boolean mayHelp(Usage usage, Sample target, boolean blocking) {
+        long pause = last.revision() > roundStart.revision() ? PAUSE_NANOS : PAUSE_NANOS / 10;
+        return last.written() - roundStart.written() >= Math.max(usage.free() / 4, usage.limit() / 64)
+                || target.keys() < roundTarget.keys() - roundTarget.keys() / 4
+                || (blocking && last.nanos() - roundStart.nanos() >= pause);
     }
 
     private double shortfall(Usage usage) {

@@ -38,7 +38,7 @@ public record AlarmCalls(
         return listsMemoryAlarm
                 ? applied.toBuilder()
                         .clearAlarms()
-                        .addAllAlarms(memory.withAlarm(applied.getAlarmsList()))
+                        .addAllAlarms(space.withAlarm(memory.withAlarm(applied.getAlarmsList())))
                         .build()
                 : applied;
     }

@@ -267,7 +267,7 @@ public final class StateMemory implements Component {
             long measured = index.measure(limitBytes);
             growth.addAndGet(-grown);
             indexBytes = measured;
-            keptDeletionBytes = state.storage().heapBytes() == 0 ? 0 : index.keptRowBytes();
+            keptDeletionBytes = state.storage().heapBytes() == 0 ? 0 : index.keptBytes(IndexMemory.ROW_BYTES);
             keptIndexBytes = measured + state.storage().heapBytes() > limitBytes / 4 ? index.keptIndexBytes() : 0;
             measuredRemoval = index.compacted();
         }

@@ -2,16 +2,19 @@ package io.kvorum.engine.hold;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
 import io.kvorum.engine.hold.Holds.Resource;
 import io.kvorum.engine.hold.ReclaimRule.Compact;
 import io.kvorum.engine.hold.ReclaimRule.Decision;
 import io.kvorum.engine.hold.ReclaimRule.Disarm;
 import io.kvorum.engine.hold.ReclaimRule.Reading;
-import io.kvorum.engine.hold.ReclaimRule.Store;
 import io.kvorum.engine.hold.ReclaimRule.Stuck;
 import io.kvorum.engine.hold.ReclaimRule.Usage;
+import io.kvorum.state.mvcc.key.Change;
+import io.kvorum.state.mvcc.key.RevisionChanges;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -19,6 +22,7 @@ import org.junit.jupiter.api.Test;
 final class ReclaimRuleTest {
     private static final long LIMIT = 1_000_000;
     private static final long MARGIN = LIMIT / 32;
+    private static final Change PUT = new Change(ByteString.EMPTY, ByteString.EMPTY, false);
     private static final Duration TICK = Duration.ofMillis(100);
 
     private final List<Compact> compactions = new ArrayList<>();
@@ -32,7 +36,8 @@ final class ReclaimRuleTest {
     private long leastFree = LIMIT;
     private boolean delayed;
     private boolean alarmed;
-    private ReclaimRule rule = new ReclaimRule(Duration.ZERO, reading());
+    private HistoryTimeline timeline = new HistoryTimeline(Duration.ZERO);
+    private ReclaimRule rule = new ReclaimRule(timeline, reading(), true);
 
     @Test
     void nothingIsRemovedWhileAQuarterIsFreeAndTheRoomFallsSlowly() {
@@ -51,7 +56,7 @@ final class ReclaimRuleTest {
 
         assertThat(compactions).hasSize(1);
         assertThat(revision - oldest).isBetween(470_000L, 502_000L);
-        assertThat(compactions.get(0).kept().toSeconds()).isBetween(4_700L, 5_020L);
+        assertThat(Duration.ofNanos(compactions.get(0).ageNanos()).toSeconds()).isBetween(4_700L, 5_020L);
     }
 
     @Test
@@ -154,13 +159,15 @@ final class ReclaimRuleTest {
 
     private void start(long liveBytes, int retentionSeconds) {
         live = liveBytes;
-        rule = new ReclaimRule(Duration.ofSeconds(retentionSeconds), reading());
+        timeline = new HistoryTimeline(Duration.ofSeconds(retentionSeconds));
+        rule = new ReclaimRule(timeline, reading(), true);
     }
 
     private void write(long bytesPerSecond, int seconds) {
         for (int tick = 0; tick < 10 * seconds; tick++) {
             nanos += TICK.toNanos();
             revision += bytesPerSecond / 10;
+            timeline.count(new RevisionChanges(revision, Collections.nCopies((int) bytesPerSecond / 10, PUT)));
             rule.decide(reading()).ifPresent(decision -> {
                 if (decision instanceof Compact compact) {
                     compactions.add(compact);
@@ -178,6 +185,6 @@ final class ReclaimRuleTest {
         long free = LIMIT - bytes - foreign;
         leastFree = Math.min(leastFree, free);
         Usage usage = new Usage(Resource.DISK, free, LIMIT, MARGIN, MARGIN, removed == oldest);
-        return new Reading(nanos, new Store(oldest, revision, 1, bytes, revision), List.of(usage), alarmed);
+        return new Reading(nanos, oldest, revision, 1, revision, List.of(usage), alarmed);
     }
 }

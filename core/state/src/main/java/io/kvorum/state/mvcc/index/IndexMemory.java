@@ -38,11 +38,11 @@ public record IndexMemory(KeyIndex index, long compacted) {
         return ObsoleteRevisions.exist(index, revision);
     }
 
-    /** The memory of the deletions that the last compaction has kept, as rows of an in-memory storage. Visits the whole index. */
-    public long keptRowBytes() {
+    /** The size of the deletions that the last compaction has kept: their keys, plus {@code rowBytes} each. Visits the whole index. */
+    public long keptBytes(long rowBytes) {
         long[] bytes = {0};
         index.ascend(new byte[0], null, (leaf, order, from, to) -> {
-            bytes[0] += leaf.deletedUpTo(compacted) * (ROW_BYTES + leaf.keyBytes() / order.length);
+            bytes[0] += leaf.deletedUpTo(compacted) * (rowBytes + leaf.keyBytes() / order.length);
             return true;
         });
         return bytes[0];

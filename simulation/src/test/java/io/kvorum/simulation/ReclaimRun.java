@@ -1,6 +1,7 @@
 package io.kvorum.simulation;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.Message;
 import io.kvorum.api.NodeHealth;
 import io.kvorum.api.RequestContext;
 import io.kvorum.api.Sink;
@@ -8,6 +9,8 @@ import io.kvorum.api.Watch;
 import io.kvorum.api.answer.WatchAnswer;
 import io.kvorum.api.error.KvorumException;
 import io.kvorum.api.error.StatusCode;
+import io.kvorum.api.etcdserverpb.AlarmMember;
+import io.kvorum.api.etcdserverpb.DeleteRangeRequest;
 import io.kvorum.api.etcdserverpb.PutRequest;
 import io.kvorum.api.etcdserverpb.WatchCreateRequest;
 import io.kvorum.api.etcdserverpb.WatchRequest;
@@ -15,6 +18,7 @@ import io.kvorum.engine.config.Limits;
 import io.kvorum.simulation.ReclaimScenario.Accident;
 import io.kvorum.simulation.ReclaimScenario.Limit;
 import io.kvorum.simulation.ReclaimScenario.Watcher;
+import io.kvorum.simulation.ReclaimScenario.Workload;
 import io.kvorum.simulation.node.SimulatedNode;
 import io.kvorum.spi.config.Config;
 import io.kvorum.spi.config.ConfigKey;
@@ -72,11 +76,14 @@ final class ReclaimRun {
     private long compacted;
     private long neededUntil;
     private int puts;
+    private int liveKeys;
+    private int clientIndex = 2;
     private CompletableFuture<?> lastPut = CompletableFuture.completedFuture(null);
 
     /** The clients use the last member, and accidents hit the first, which leads. */
     ReclaimRun(long seed, ReclaimScenario scenario) {
         this.scenario = scenario;
+        liveKeys = (int) (scenario.live() / PUT_SIZE);
         cluster = new ThreeMembers(
                 seed,
                 DefaultParts.raft()
@@ -98,35 +105,102 @@ final class ReclaimRun {
 
     ReclaimRun run() {
         watch();
-        write(FILL_RATE, Duration.ofMillis((long) (1_000 * Math.max(scenario.live(), scenario.filled()) / FILL_RATE)));
-        write(0, scenario.retention());
-        write(scenario.rate(), Duration.ofSeconds(5));
-        causeAccident();
-        write(scenario.rate(), Duration.ofSeconds(15));
+        switch (scenario.workload()) {
+            case OVERWRITES -> overwrite();
+            case INSERTS -> insertAndDelete();
+            case BURST_AFTER_DELETION -> burstAfterDeletion();
+            case BURST_AND_KILL -> burstAndKill();
+        }
         write(0, scenario.retention().plusSeconds(12));
         if (refusals > 0 && mustAcceptAll()) {
             violations.add(refusals + " writes were refused");
         }
-        if (flagged.contains(client()) && !acceptsWrites()) {
+        if (!acceptsWrites()) {
             violations.add("writes did not resume");
         }
         List<Long> all = LongStream.rangeClosed(2, revision(client())).boxed().toList();
-        if (scenario.watcher() == Watcher.KEEPS_UP && !events.revisions.equals(all)) {
+        boolean watched = scenario.watcher() == Watcher.KEEPS_UP && scenario.workload() != Workload.BURST_AND_KILL;
+        if (watched && !events.revisions.equals(all)) {
             violations.add("the watcher has missed events");
         }
         cluster.nodes.forEach(node -> node.disk().discard());
         return this;
     }
 
+    private void overwrite() {
+        write(FILL_RATE, Duration.ofMillis((long) (1_000 * Math.max(scenario.live(), scenario.filled()) / FILL_RATE)));
+        write(0, scenario.retention());
+        write(scenario.rate(), Duration.ofSeconds(5));
+        causeAccident();
+        write(scenario.rate(), Duration.ofSeconds(15));
+    }
+
+    private void insertAndDelete() {
+        liveKeys = Integer.MAX_VALUE;
+        write(0.15, Duration.ofSeconds(10));
+        write(0, scenario.retention().plusSeconds(3));
+        if (compactions > 0) {
+            violations.add("a compaction could not free anything");
+        }
+        // In a cluster, a full disk raises no alarm.
+        if (refusals == 0 || (scenario.limit() != Limit.DISK && alarms().isEmpty())) {
+            violations.add("live data fills the limit unnoticed");
+        }
+        deleteLargeValues();
+    }
+
+    private void burstAfterDeletion() {
+        liveKeys = Integer.MAX_VALUE;
+        IntStream.range(0, 500).forEach(i -> call(put("ks" + i, 0)));
+        write(FILL_RATE, Duration.ofSeconds(16));
+        deleteLargeValues();
+        write(0, scenario.retention().plusSeconds(6));
+        if (scenario.limit() == Limit.QUOTA) {
+            burst(0.5);
+        } else {
+            write(0.2, Duration.ofMillis(2_500));
+        }
+    }
+
+    private void burstAndKill() {
+        burst(3);
+        client().crash(CrashLoss.RANDOM);
+        clientIndex = 1;
+    }
+
+    private void deleteLargeValues() {
+        call(DeleteRangeRequest.newBuilder()
+                .setKey(ByteString.copyFromUtf8("k0"))
+                .setRangeEnd(ByteString.copyFromUtf8("k:"))
+                .build());
+    }
+
+    private void call(Message request) {
+        cluster.call(clientIndex, request);
+        created.putIfAbsent(revision(client()), cluster.simulation.nanoseconds());
+    }
+
+    /** Writes a fraction of the limit as fast as the cluster responds, up to the first refusal. */
+    private void burst(double size) {
+        for (double written = 0; written < size && refusals == 0; written += PUT_SIZE) {
+            send();
+            cluster.simulation.runUntil(lastPut::isDone, Duration.ofSeconds(10));
+            observe(1);
+        }
+    }
+
     /** A member that has just started knows the age of no revision, so another one must have the flag. */
     boolean mustAcceptAll() {
+        if (scenario.workload() != Workload.OVERWRITES) {
+            return scenario.workload() == Workload.BURST_AFTER_DELETION;
+        }
         double retained = scenario.rate() * scenario.retention().toMillis() / 1_000;
         boolean forgets = scenario.accident() == Accident.RESTART && flagged.equals(List.of(cluster.nodes.get(0)));
         return scenario.live() + retained <= 0.7 && !forgets;
     }
 
     private SimulatedNode client() {
-        return cluster.nodes.get(2);
+        return cluster.nodes.get(clientIndex);
     }
 
     private void causeAccident() {
@@ -154,7 +228,7 @@ final class ReclaimRun {
         cluster.simulation.runFor(TICK);
         if (scenario.watcher() != Watcher.KEEPS_UP) {
             events.room = 0;
-            IntStream.range(0, BACKLOG).forEach(i -> cluster.call(2, ThreeMembers.put(0)));
+            IntStream.range(0, BACKLOG).forEach(i -> call(ThreeMembers.put(0)));
         }
     }
 
@@ -165,11 +239,7 @@ final class ReclaimRun {
             due = Math.min(2, due + rate * TICK.toMillis() / 1_000 / PUT_SIZE);
             if (due >= 1 && lastPut.isDone()) {
                 due--;
-                lastPut = cluster.send(2, nextPut()).whenComplete((response, failure) -> {
-                    if (failure instanceof KvorumException error && error.status() == StatusCode.RESOURCE_EXHAUSTED) {
-                        refusals++;
-                    }
-                });
+                send();
             }
             if (scenario.watcher() == Watcher.SLOW && tick % 25 == 0) {
                 events.readOne();
@@ -179,23 +249,32 @@ final class ReclaimRun {
         }
     }
 
+    private void send() {
+        lastPut = cluster.send(clientIndex, nextPut()).whenComplete((response, failure) -> {
+            if (failure instanceof KvorumException error && error.status() == StatusCode.RESOURCE_EXHAUSTED) {
+                refusals++;
+            }
+        });
+    }
+
     private PutRequest nextPut() {
-        int key = puts++ % (int) (scenario.live() / PUT_SIZE);
-        return ThreeMembers.put(VALUE_BYTES).toBuilder()
-                .setKey(ByteString.copyFromUtf8("k" + key))
+        return put("k" + puts++ % liveKeys, VALUE_BYTES);
+    }
+
+    private static PutRequest put(String key, int valueBytes) {
+        return ThreeMembers.put(valueBytes).toBuilder()
+                .setKey(ByteString.copyFromUtf8(key))
                 .build();
     }
 
     private boolean acceptsWrites() {
-        CompletableFuture<?> put = cluster.send(2, nextPut());
+        CompletableFuture<?> put = cluster.send(clientIndex, nextPut());
         cluster.simulation.runFor(Duration.ofSeconds(1));
-        return put.isDone()
-                && !put.isCompletedExceptionally()
-                && client().services()
-                        .find(NodeHealth.class)
-                        .orElseThrow()
-                        .alarms()
-                        .isEmpty();
+        return put.isDone() && !put.isCompletedExceptionally() && alarms().isEmpty();
+    }
+
+    private List<AlarmMember> alarms() {
+        return client().services().find(NodeHealth.class).orElseThrow().alarms();
     }
 
     private void observe(double rate) {
@@ -257,9 +336,10 @@ final class ReclaimRun {
                 return false;
             }
             room--;
-            response.toMessage()
-                    .getEventsList()
-                    .forEach(event -> revisions.add(event.getKv().getModRevision()));
+            response.toMessage().getEventsList().stream()
+                    .map(event -> event.getKv().getModRevision())
+                    .distinct()
+                    .forEach(revisions::add);
             return true;
         }
 

@@ -16,8 +16,10 @@ import org.junit.jupiter.api.Test;
  * Checks both sides of {@code --auto-reclaim}:
  *
  * <ol>
- *   <li>No write is refused while the live data and the retained history fit in 70 % of the limit. Otherwise writes resume by themselves.
- *   <li>No history is removed while a quarter of the limit, and six seconds of writes, are free; and none within the retention.
+ *   <li>No write is refused while the live data and the retained history fit in 70 % of the limit. Otherwise writes resume by themselves,
+ *       also if the member that raised the alarm is dead or lacks the flag.
+ *   <li>No history is removed while a quarter of the limit, and six seconds of writes, are free; none within the retention; and none
+ *       by a compaction that cannot free anything.
  * </ol>
  */
 @Tag("slow")

@@ -118,7 +118,8 @@ final class Judgement {
             simulation.runFor(Duration.ofMillis(10));
             trace.say("the partition ends");
             network.heal();
-            nodes.forEach(write);
+            // Not through the old leader's side, whose log could get ahead of the new leader's again.
+            nodes.stream().filter(node -> !side.contains(node.id())).forEach(write);
             simulation.runFor(PARTITION_STEP);
         }
     }

@@ -182,8 +182,9 @@ final class AutoReclaimTest {
         world.run(RETENTION.plusSeconds(4));
         assertThat(alarms()).isEmpty();
 
-        IntStream.range(0, 90).forEach(i -> put("new" + i));
-        assertThat(world.node(1).storage().stats().inUse()).isLessThan(QUOTA);
+        put("new");
+        world.run(RETENTION.plusSeconds(2));
+        assertThat(world.node(1).storage().stats().inUse()).isLessThan(QUOTA / 10);
         fill();
     }
 

@@ -131,9 +131,10 @@ public final class SpaceCheck {
         delayedRemoval = revision;
     }
 
-    /** Whether {@code --auto-reclaim} has history to remove, which suspends the quota in the same way. Any thread. */
+    /** Whether {@code --auto-reclaim} has history to remove, which suspends the quota in the same way. Apply lane. */
     public void setReclaiming(boolean suspendsQuota) {
         reclaiming = suspendsQuota;
+        uncounted = suspendsQuota ? 0 : uncounted;
     }
 
     /** Begins to look at the size on the apply lane, which is also the one that writes. */
@@ -186,7 +187,7 @@ public final class SpaceCheck {
         return writes;
     }
 
-    /** Like {@link #measure}, and leaves so many bytes of the storage uncounted from now on. Apply lane. */
+    /** Like {@link #measure}, and leaves so many bytes of the storage uncounted until they can be {@linkplain #setReclaiming reclaimed}. Apply lane. */
     public void measureWithout(long bytes) {
         uncounted = bytes;
         measure();

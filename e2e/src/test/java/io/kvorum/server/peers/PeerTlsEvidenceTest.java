@@ -32,6 +32,7 @@ import java.lang.reflect.Proxy;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -40,6 +41,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -196,6 +198,38 @@ final class PeerTlsEvidenceTest {
             try (Socket peer = new Socket(listener.getInetAddress(), listener.getLocalPort());
                     Socket first = listener.accept()) {
                 assertThat(first.getPort()).isEqualTo(peer.getLocalPort());
+            }
+        }
+    }
+
+    /** As Netty does when the handshake runs on another thread. */
+    @Test
+    void aListenerThatRespondsOnlyWhileTheStreamIsOpenIsAccepted() throws Exception {
+        try (ServerSocket listener = new ServerSocket(0, 2, InetAddress.getByName("127.0.0.1"))) {
+            AtomicBoolean tookIdentity = new AtomicBoolean();
+            CompletableFuture<Void> responded = CompletableFuture.runAsync(
+                    () -> respondUnlessTheStreamEnds(listener, tookIdentity), task -> new Thread(task).start());
+            ServerUrl url = ServerUrl.parse("https://127.0.0.1:" + listener.getLocalPort());
+
+            new TlsCheckedTransport(new NoPeers(), "test", url, tookIdentity::get, true).start();
+
+            responded.get();
+        }
+    }
+
+    private static void respondUnlessTheStreamEnds(ServerSocket listener, AtomicBoolean tookIdentity) {
+        while (true) {
+            try (Socket peer = listener.accept()) {
+                tookIdentity.set(true);
+                peer.setSoTimeout(200);
+                try {
+                    peer.getInputStream().transferTo(OutputStream.nullOutputStream());
+                } catch (SocketTimeoutException stillOpen) {
+                    peer.getOutputStream().write(new byte[] {22, 3});
+                    return;
+                }
+            } catch (IOException failure) {
+                throw new UncheckedIOException(failure);
             }
         }
     }

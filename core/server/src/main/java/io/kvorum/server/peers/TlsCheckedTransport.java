@@ -46,8 +46,9 @@ record TlsCheckedTransport(
         boolean probe = verificationRequired && !tookIdentity.getAsBoolean() && !url.isUnix();
         byte[] hello = probe ? clientHello() : new byte[0];
         transport.start();
-        boolean plain = probe && !tookIdentity.getAsBoolean() && !respondsWithTls(hello);
-        if (!plain && tookIdentity.getAsBoolean()) {
+        boolean unproven = probe && !tookIdentity.getAsBoolean() && !respondsWithTls(hello, true);
+        // A listener whose handshake runs on another thread may close at the end of the stream, before it has responded.
+        if (tookIdentity.getAsBoolean() && (!unproven || respondsWithTls(hello, false))) {
             return;
         }
         String problem = "the peer transport \"" + name + "\" does not use this member's TLS certificate";
@@ -79,13 +80,15 @@ record TlsCheckedTransport(
     }
 
     /** Waits until the listener responds or closes. The end of the stream makes one without TLS close at once. */
-    private boolean respondsWithTls(byte[] hello) {
+    private boolean respondsWithTls(byte[] hello, boolean endStream) {
         try (Socket socket = new Socket(Proxy.NO_PROXY)) {
             String host = InetAddress.getByName(url.host()).isAnyLocalAddress() ? "127.0.0.1" : url.host();
             socket.connect(new InetSocketAddress(host, url.port()), TIMEOUT_MILLIS);
             socket.setSoTimeout(TIMEOUT_MILLIS);
             socket.getOutputStream().write(hello);
-            socket.shutdownOutput();
+            if (endStream) {
+                socket.shutdownOutput();
+            }
             byte[] head = socket.getInputStream().readNBytes(2);
             // A TLS record begins with its type, alert (21) or handshake (22), and the major version 3.
             return head.length == 2 && (head[0] == 21 || head[0] == 22) && head[1] == 3;

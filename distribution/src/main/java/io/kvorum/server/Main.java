@@ -89,7 +89,7 @@ public final class Main {
     /** Runs the process to its end, or to the point where only a signal ends it; gives the exit code (C84). */
     private static int run(String[] arguments, Map<String, String> environment) {
         try {
-            ProcessLogging.apply("info", Map.of(), requestsJson(arguments, environment), "default");
+            applyDefaultLogging(arguments, environment);
             warnOfInvalidUtf8(arguments, environment);
             warnOfRejectedCache();
             if (arguments.length > 0 && arguments[0].equals(RestoreCommand.NAME)) {
@@ -124,6 +124,8 @@ public final class Main {
             }
             return 0;
         } catch (ConfigurationException wrong) {
+            // What a plug-in has logged may explain why it did not load.
+            applyDefaultLogging(arguments, environment);
             return report(wrong);
         } catch (RemovedMemberException removed) {
             return 0;
@@ -134,6 +136,10 @@ public final class Main {
             logger().debug("details", failure);
             return 1;
         }
+    }
+
+    private static void applyDefaultLogging(String[] arguments, Map<String, String> environment) {
+        ProcessLogging.apply("info", Map.of(), requestsJson(arguments, environment), "default");
     }
 
     /** Not an error, because a data directory may already exist under the altered name. The values may be secrets, and are not logged. */

@@ -63,6 +63,14 @@ final class PluginLogsIT {
         }
     }
 
+    @Test
+    void aStartThatIsRefusedShowsThePluginsNotices() {
+        try (ServerProcess refused = ServerProcess.in(directory).run(List.of("--plugin-dir=" + directory, "--storage=none"))) {
+            assertThat(refused.exitStatus()).isNotZero();
+            assertThat(refused.log()).containsOnlyOnce("a notice to show");
+        }
+    }
+
     public static final class Talkative implements KvorumPlugin {
         public Talkative() {
             LoggerFactory.getLogger("com.example.shown").info("a notice to show");

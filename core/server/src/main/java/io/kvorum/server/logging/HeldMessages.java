@@ -36,6 +36,7 @@ final class HeldMessages extends Filter<ILoggingEvent> {
             return FilterReply.NEUTRAL;
         }
         event.prepareForDeferredProcessing();
+        event.getCallerData();
         HELD.offer(event);
         return FilterReply.DENY;
     }

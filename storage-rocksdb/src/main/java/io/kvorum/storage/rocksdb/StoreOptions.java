@@ -25,6 +25,9 @@ final class StoreOptions implements AutoCloseable {
     private static final long LOG_BYTES = 1 << 20;
     private static final int LOG_FILES = 2;
 
+    /** Each flush adds to the manifest, which by default is rewritten only at 1 GiB. RocksDB raises this limit for a store with many files. */
+    private static final long MANIFEST_BYTES = 64 << 10;
+
     /** A file with this ratio of tombstones is compacted early, to reclaim space and keep reads fast. */
     private static final double DELETIONS_RATIO = 0.5;
 
@@ -60,6 +63,7 @@ final class StoreOptions implements AutoCloseable {
                 .setInfoLogLevel(InfoLogLevel.WARN_LEVEL)
                 .setMaxLogFileSize(LOG_BYTES)
                 .setKeepLogFileNum(LOG_FILES)
+                .setMaxManifestFileSize(MANIFEST_BYTES)
                 .setStatsDumpPeriodSec(0)
                 .setStatsPersistPeriodSec(0);
     }
@@ -105,6 +109,14 @@ final class StoreOptions implements AutoCloseable {
             // The other keyspaces have ascending keys, so their files do not overlap, and the key ranges select the
             // file without a Bloom filter
             table.setFilterPolicy(own(new BloomFilter(BLOOM_BITS)));
+            // Another compression in level 0 forces a rewrite. Files with only the tombstones of short-lived leases
+            // overlap no others, so they would otherwise move down unchanged and stay forever.
+            CompressionType type = options.compressionType();
+            options.setCompressionPerLevel(List.of(
+                    type == CompressionType.LZ4_COMPRESSION
+                            ? CompressionType.SNAPPY_COMPRESSION
+                            : CompressionType.LZ4_COMPRESSION,
+                    type));
         }
         return options.setTableFormatConfig(table);
     }

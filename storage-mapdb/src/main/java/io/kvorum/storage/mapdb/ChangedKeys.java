@@ -3,6 +3,7 @@ package io.kvorum.storage.mapdb;
 import io.kvorum.spi.Bytes;
 import io.kvorum.spi.storage.Keyspace;
 import io.kvorum.spi.storage.WriteBatch;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -45,11 +46,15 @@ final class ChangedKeys {
     }
 
     /** Brings the rows of these keys from one store to the other; references stay references if both share their value files. */
-    void copy(Reading from, Generation to) {
+    void copy(Reading from, Generation to) throws IOException {
         if (isOverflown()) {
             throw new IllegalStateException("too much was written while the store was being rebuilt;"
                     + " raise --storage-mapdb-defragment-bytes-max");
         }
+        to.inBatch(() -> copyRows(from, to));
+    }
+
+    private void copyRows(Reading from, Generation to) {
         boolean shared = from.generation().values() == to.values();
         for (int i = 0; i < keys.size(); i++) {
             Keyspace keyspace = keyspaces.get(i);

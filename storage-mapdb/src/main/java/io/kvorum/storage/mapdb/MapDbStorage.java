@@ -446,6 +446,11 @@ final class MapDbStorage implements StorageBackend {
         });
     }
 
+    /** The rebuild's: how many keys it has not taken yet. */
+    int changedKeyCount() {
+        return locked(present -> changedKeys.size());
+    }
+
     /**
      * The rebuild's last step: what is left to catch up with, and the switch, while the writer waits. What fails before the
      * rebuild has {@link Rebuild#handOver handed its store over} has not touched the present one.

@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
  */
 final class Rebuild implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(Rebuild.class);
-    private static final int ROUNDS_MAX = 8;
+    private static final int ROUNDS_MAX = 16;
     private static final int ROWS_PER_SPACE_CHECK = 1_024;
 
     /** Few enough for the writer to wait for: some ten milliseconds. */
@@ -99,7 +99,7 @@ final class Rebuild implements Runnable {
             }
             next.values().sync();
             next.commit(next.freeze());
-            if (changed.size() < LAST_ROUND_KEYS) {
+            if (storage.changedKeyCount() < LAST_ROUND_KEYS) {
                 break;
             }
         }

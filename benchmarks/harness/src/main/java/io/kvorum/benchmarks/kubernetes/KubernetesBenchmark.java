@@ -2,6 +2,7 @@ package io.kvorum.benchmarks.kubernetes;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.google.common.util.concurrent.Futures;
 import io.grpc.StatusRuntimeException;
 import io.kvorum.benchmarks.catchup.CatchUpRun;
 import io.kvorum.benchmarks.load.Workload;
@@ -19,6 +20,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -52,6 +55,9 @@ final class KubernetesBenchmark implements Callable<Integer> {
             description = "Also starts three members, and measures a follower that missed this many MiB of pods"
                     + " (without a value: ${FALLBACK-VALUE}).")
     private int catchUpMebibytes;
+
+    @Option(names = "--together", description = "Runs the servers at the same time; needs --write-rate.")
+    private boolean together;
 
     @Option(names = "--no-restart", description = "Does not measure restarts.")
     private boolean noRestart;
@@ -115,10 +121,14 @@ final class KubernetesBenchmark implements Callable<Integer> {
             results.add(result);
             attempt(results, result, () -> measureRunningCluster(result));
         }
-        for (ServerCommand command : servers.commands(configurations, 1)) {
-            RunResult result = new RunResult(command.name());
-            results.add(result);
-            attempt(results, result, () -> measure(command, result));
+        if (together) {
+            measureTogether(results);
+        } else {
+            for (ServerCommand command : servers.commands(configurations, 1)) {
+                RunResult result = new RunResult(command.name());
+                results.add(result);
+                attempt(results, result, () -> measure(command, result));
+            }
         }
         if (catchUpMebibytes > 0) {
             List<ServerCommand> clusters = servers.commands(configurations, 3);
@@ -129,7 +139,7 @@ final class KubernetesBenchmark implements Callable<Integer> {
             }
         }
         out.println(new Report(results, goals).table());
-        progress.println("report.md, plots.svg and samples.csv are in " + output);
+        progress.println("report.md, plots.svg, footprint.svg and samples.csv are in " + output);
         return results.stream().allMatch(result -> result.problems().isEmpty()) ? 0 : 1;
     }
 
@@ -140,15 +150,42 @@ final class KubernetesBenchmark implements Callable<Integer> {
                 == servers.commands(configurations, 1).isEmpty()) {
             throw new IllegalArgumentException("use either --endpoints, or --kvorum, --etcd and --server");
         }
+        if (together && scenario.writeInterval().isZero()) {
+            throw new IllegalArgumentException("--together needs --write-rate, or the servers compete for the CPU");
+        }
         if (catchUpMebibytes > 0 && !endpoints.connection.urls().isEmpty()) {
             throw new IllegalArgumentException("--catch-up kills a member, so it cannot be used with --endpoints");
         }
     }
 
-    /** A server that fails does not keep the others from being measured. The files are written after every step. */
+    private void measureTogether(List<RunResult> results) throws IOException, InterruptedException {
+        List<Callable<RunResult>> runs = new ArrayList<>();
+        for (ServerCommand command : servers.commands(configurations, 1)) {
+            RunResult result = new RunResult(command.name());
+            results.add(result);
+            runs.add(() -> {
+                noteFailure(result, () -> measure(command, result));
+                return result;
+            });
+        }
+        ExecutorService threads = Executors.newCachedThreadPool();
+        try {
+            threads.invokeAll(runs).forEach(Futures::getUnchecked);
+        } finally {
+            threads.shutdownNow();
+        }
+        writeFiles(results);
+    }
+
+    /** The files are written after every step. */
     private void attempt(List<RunResult> results, RunResult result, Step step)
             throws IOException, InterruptedException {
+        noteFailure(result, step);
+        writeFiles(results);
+    }
 
+    /** A server that fails does not keep the others from being measured. */
+    private void noteFailure(RunResult result, Step step) throws InterruptedException {
         try {
             step.run();
         } catch (RuntimeException | IOException failure) {
@@ -156,10 +193,14 @@ final class KubernetesBenchmark implements Callable<Integer> {
             Stream.of(failure.getSuppressed()).forEach(later -> result.addProblem(describe(later)));
             progress.println(result.server() + " failed: " + describe(failure));
         }
+    }
+
+    private void writeFiles(List<RunResult> results) throws IOException {
         Report report = new Report(results, goals);
         Files.writeString(output.resolve("report.md"), scenario.describe() + "\n\n" + report.table());
         Files.writeString(output.resolve("samples.csv"), report.csv());
         Files.writeString(output.resolve("plots.svg"), report.svg());
+        Files.writeString(output.resolve("footprint.svg"), report.footprintSvg());
     }
 
     /** The message of a failed connection is only "io exception"; the reason is in its cause. */

@@ -122,8 +122,8 @@ final class LoadRun {
             Counters end = sampler.await(CompletableFuture.anyOf(
                     required,
                     tasks.failure(),
-                    pods.update(scenario.podWriters, () -> running),
-                    leases.update(scenario.leaseWriters, () -> running)));
+                    pods.update(scenario.podWriters, scenario.writeInterval(), () -> running),
+                    leases.update(scenario.leaseWriters, scenario.writeInterval(), () -> running)));
             listener.ended(end.writes() - start.writes(), end.secondsSince(start));
             end.summarize(start, result);
             lister.figures().forEach(result::put);

@@ -1,8 +1,10 @@
 package io.kvorum.benchmarks.kubernetes;
 
+import java.time.Duration;
 import java.util.Iterator;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntFunction;
@@ -24,44 +26,64 @@ final class Population {
 
     /** Writes each object once, unless the condition becomes false. */
     CompletableFuture<Void> writeAll(int writers, BooleanSupplier running) {
-        return run(writers, running, first -> IntStream.iterate(first, i -> i < modRevisions.length, i -> i + writers));
+        return new Writers(Duration.ZERO, running)
+                .start(writers, first -> IntStream.iterate(first, i -> i < modRevisions.length, i -> i + writers));
     }
 
-    /** Updates random objects as fast as the store allows, while the condition holds. */
-    CompletableFuture<Void> update(int writers, BooleanSupplier running) {
-        return run(writers, running, first -> {
+    /** Updates random objects while the condition holds. Each writer makes one update per interval, if the store is that fast. */
+    CompletableFuture<Void> update(int writers, Duration interval, BooleanSupplier running) {
+        return new Writers(interval, running).start(writers, first -> {
             int owned = (modRevisions.length - first - 1) / writers + 1;
             return new SplittableRandom(first).ints(0, owned).map(i -> first + i * writers);
         });
     }
 
-    /** The result fails as soon as one writer does. */
-    private CompletableFuture<Void> run(int writers, BooleanSupplier running, IntFunction<IntStream> indexesOfWriter) {
-        CompletableFuture<Void> done = new CompletableFuture<>();
-        int started = Math.min(writers, modRevisions.length);
-        AtomicLong active = new AtomicLong(started);
-        for (int first = 0; first < started; first++) {
-            next(indexesOfWriter.apply(first).iterator(), running, active, done);
-        }
-        return done;
-    }
+    private final class Writers {
+        private final long intervalNanos;
+        private final BooleanSupplier running;
+        private final AtomicLong active = new AtomicLong();
+        private final CompletableFuture<Void> done = new CompletableFuture<>();
 
-    private void next(
-            Iterator<Integer> indexes, BooleanSupplier running, AtomicLong active, CompletableFuture<Void> done) {
-        if (done.isDone() || !running.getAsBoolean() || !indexes.hasNext()) {
-            if (active.decrementAndGet() == 0) {
-                done.complete(null);
-            }
-            return;
+        Writers(Duration interval, BooleanSupplier running) {
+            this.intervalNanos = interval.toNanos();
+            this.running = running;
         }
-        int index = indexes.next();
-        writer.write(index, modRevisions[index], 0).whenComplete((revision, failure) -> {
-            if (failure != null) {
-                done.completeExceptionally(failure);
-            } else {
-                modRevisions[index] = revision;
-                next(indexes, running, active, done);
+
+        /** The result fails as soon as one writer does. */
+        CompletableFuture<Void> start(int writers, IntFunction<IntStream> indexesOfWriter) {
+            int started = Math.min(writers, modRevisions.length);
+            active.set(started);
+            long now = System.nanoTime();
+            for (int first = 0; first < started; first++) {
+                next(indexesOfWriter.apply(first).iterator(), now + intervalNanos / started * first);
             }
-        });
+            return done;
+        }
+
+        private void next(Iterator<Integer> indexes, long dueNanos) {
+            long early = dueNanos - System.nanoTime();
+            if (done.isDone() || !running.getAsBoolean() || !indexes.hasNext()) {
+                if (active.decrementAndGet() == 0) {
+                    done.complete(null);
+                }
+            } else if (early > 0) {
+                CompletableFuture.delayedExecutor(early, TimeUnit.NANOSECONDS, Runnable::run)
+                        .execute(() -> next(indexes, dueNanos));
+            } else {
+                write(indexes, dueNanos);
+            }
+        }
+
+        private void write(Iterator<Integer> indexes, long dueNanos) {
+            int index = indexes.next();
+            writer.write(index, modRevisions[index], 0).whenComplete((revision, failure) -> {
+                if (failure != null) {
+                    done.completeExceptionally(failure);
+                } else {
+                    modRevisions[index] = revision;
+                    next(indexes, dueNanos + intervalNanos);
+                }
+            });
+        }
     }
 }

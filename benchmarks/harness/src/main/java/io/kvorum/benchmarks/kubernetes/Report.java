@@ -92,7 +92,16 @@ record Report(List<RunResult> results, boolean goals) {
 
     /** The update phase as an SVG image: one chart per series, and one line per server. */
     String svg() {
-        List<Chart> charts = Stream.of(Series.values())
+        return svg(Series.values());
+    }
+
+    /** The same for disk and memory alone. */
+    String footprintSvg() {
+        return svg(Series.DISK, Series.RESIDENT);
+    }
+
+    private String svg(Series... shown) {
+        List<Chart> charts = Stream.of(shown)
                 .map(series -> new Chart(series.title(), Lists.transform(results, result -> points(result, series))))
                 .toList();
         return LineCharts.svg(Lists.transform(results, RunResult::server), charts);

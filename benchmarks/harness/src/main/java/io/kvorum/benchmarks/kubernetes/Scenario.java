@@ -3,6 +3,7 @@ package io.kvorum.benchmarks.kubernetes;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import io.kvorum.benchmarks.load.PodValues;
+import java.time.Duration;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -51,6 +52,12 @@ final class Scenario {
     @Option(names = "--lease-writers", description = "Concurrent node lease updates (default: ${DEFAULT-VALUE}).")
     int leaseWriters = 96;
 
+    @Option(
+            names = "--write-rate",
+            description =
+                    "Updates of pods and node leases per second, shared equally by the writers (default: unlimited).")
+    private double writeRate = Double.POSITIVE_INFINITY;
+
     @Option(names = "--event-rate", description = "Events created per second; 0 for none (default: ${DEFAULT-VALUE}).")
     int eventRate = 50;
 
@@ -96,6 +103,11 @@ final class Scenario {
         return (int) Math.min(Integer.MAX_VALUE, historyBytes() > 0 ? historyBytes() / podBytes : 10L * nodes);
     }
 
+    /** The time between the updates of one writer; zero if the rate is unlimited. */
+    Duration writeInterval() {
+        return Duration.ofNanos((long) (1e9 * (podWriters + leaseWriters) / writeRate));
+    }
+
     double warmUpSeconds() {
         return warmup != null ? warmup : Math.min(seconds, WARM_UP_SECONDS);
     }
@@ -131,6 +143,7 @@ final class Scenario {
         checkArgument(seconds > 0, "--seconds must be positive");
         checkArgument(warmUpSeconds() >= 0, "--warmup must not be negative");
         checkArgument(podWriters >= 1 && leaseWriters >= 1, "--pod-writers and --lease-writers must be at least 1");
+        checkArgument(writeRate >= 1, "--write-rate must be at least 1");
         checkArgument(eventRate >= 0 && eventRate <= 100_000, "--event-rate must be between 0 and 100000");
         checkArgument(getRate >= 0 && getRate <= 100_000, "--get-rate must be between 0 and 100000");
         checkArgument(eventTtl >= 1 && pageSize >= 1, "--event-ttl and --page-size must be at least 1");
@@ -140,12 +153,13 @@ final class Scenario {
     String describe() {
         return String.format(
                 Locale.ROOT,
-                "%,d pods of %,d bytes, %,d nodes, %s%.0f s of updates by %d writers",
+                "%,d pods of %,d bytes, %,d nodes, %s%.0f s of updates by %d writers%s",
                 pods(),
                 podBytes,
                 nodes,
                 historyBytes() > 0 ? String.format(Locale.ROOT, "%.2f GB of history, ", historyBytes() / 1e9) : "",
                 seconds,
-                podWriters + leaseWriters);
+                podWriters + leaseWriters,
+                Double.isFinite(writeRate) ? String.format(Locale.ROOT, " at %,.0f per second", writeRate) : "");
     }
 }

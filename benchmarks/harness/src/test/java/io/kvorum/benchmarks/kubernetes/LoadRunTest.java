@@ -18,6 +18,7 @@ import io.kvorum.server.Kvorum;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.net.URI;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -162,6 +163,25 @@ final class LoadRunTest {
         });
         assertThat(result.problems()).isEmpty();
         assertThat(result.get(Metric.FAILED_REQUESTS)).isEqualTo(1);
+    }
+
+    /** A lower bound, which holds on any machine. */
+    @Test
+    void pacedWritersWaitForTheirTurn() {
+        Resource pods = Resource.under("/registry/", "pods", 100);
+        WriteLog log = new WriteLog(0);
+        try (StoreClient client = connect()) {
+            Population population =
+                    new Population(new ObjectWriter(client, StoreClient.Connection.PODS, pods, 4, log), 4);
+            population.writeAll(2, () -> true).join();
+            Duration interval = scenario("--write-rate=40", "--pod-writers=1", "--lease-writers=1")
+                    .writeInterval();
+            assertThat(interval).hasMillis(50);
+
+            long start = System.nanoTime();
+            population.update(1, interval, () -> log.writes() < 4 + 6).join();
+            assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThanOrEqualTo(interval.multipliedBy(5));
+        }
     }
 
     @Test

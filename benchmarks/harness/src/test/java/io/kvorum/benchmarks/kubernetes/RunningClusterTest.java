@@ -152,6 +152,8 @@ final class RunningClusterTest {
         try (Kvorum member = member().start()) {
             Map.of(
                             "--nodes=0", "--nodes must be",
+                            "--write-rate=0", "--write-rate must be",
+                            "--together", "--together needs --write-rate",
                             "--catch-up", "cannot be used with --endpoints",
                             "--etcd=etcd", "use either --endpoints",
                             "--key=client.key", "use --cert and --key together",

@@ -8,7 +8,6 @@ import io.kvorum.e2e.fixtures.GrpcClient;
 import io.kvorum.e2e.fixtures.LargeRequests;
 import io.kvorum.e2e.fixtures.MixedReleaseCluster;
 import io.kvorum.e2e.fixtures.MixedReleaseCluster.Build;
-import io.kvorum.e2e.fixtures.ServerProcess;
 import io.kvorum.e2e.fixtures.SmallHeaps;
 import io.kvorum.testing.Await;
 import io.kvorum.testing.TestMember;
@@ -27,18 +26,17 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Parallel large requests and kills never exhaust a small heap, although the state keeps reaching its memory limit. {@code
- * kvorum.large.kills} sets the length: a kill follows every 40 s on average, or twice {@code kvorum.large.seconds}.
+ * Parallel large requests and kills exhaust no small heap in a cluster that has a member of the last release. The stress test covers
+ * clusters of one release. {@code kvorum.large.kills} sets the length: a kill follows every 40 s on average.
  */
+@Tag("deep")
 @Timeout(7_200)
-final class RandomLargeRequestsIT {
+final class MixedLargeRequestsIT {
     private static final long SEED = Long.getLong("kvorum.large.seed", 1);
     private static final int KILLS = Integer.getInteger("kvorum.large.kills", 1);
-    private static final int LOAD_SECONDS_MIN = Integer.getInteger("kvorum.large.seconds", 20);
+    private static final int LOAD_SECONDS_MIN = 20;
     private static final int CLIENTS = 4;
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
     private static final String[] OUT_OF_MEMORY = {"OutOfMemoryError", "OutOfDirectMemoryError"};
@@ -49,48 +47,6 @@ final class RandomLargeRequestsIT {
     @TempDir
     private Path directory;
 
-    @ParameterizedTest(name = "{0} with {1} MiB")
-    @CsvSource("mapdb, 128")
-    void theMemberServesAndRestarts(String storage, int heapMebibytes) {
-        serveAndRestart(storage, heapMebibytes, KILLS, LOAD_SECONDS_MIN);
-    }
-
-    /** Caches, buffers and the state need minutes of load to reach their limits at the same time. */
-    @Tag("deep")
-    @Test
-    void theSmallestHeapHoldsUnderALongLoad() {
-        serveAndRestart("mapdb", 128, 3, 50);
-    }
-
-    private void serveAndRestart(String storage, int heapMebibytes, int kills, int loadSecondsMin) {
-        for (int start = 0; start <= kills; start++) {
-            try (ServerProcess server = SmallHeaps.start(directory, storage, heapMebibytes);
-                    GrpcClient client = new GrpcClient(server.endpoint())) {
-                client.get("serving");
-                if (start == 0) {
-                    SmallHeaps.fill(client, random);
-                }
-                if (start < kills) {
-                    boolean survived =
-                            loadAndKill(List.of(server.endpoint()), loadSecondsMin, server::isAlive, server::kill);
-                    assertThat(survived).as(server::log).isTrue();
-                } else {
-                    SmallHeaps.emptyAndWrite(client, LargeRequests.ALL);
-                }
-                assertThat(server.log()).doesNotContain(OUT_OF_MEMORY);
-            }
-        }
-        assertThat(outcomes).containsKeys("put: OK", "delete: OK");
-    }
-
-    @Tag("deep")
-    @ParameterizedTest(name = "{0} with {1} MiB")
-    @CsvSource("rocksdb, 256")
-    void theMemberServesAndRestartsWithRocksDb(String storage, int heapMebibytes) {
-        theMemberServesAndRestarts(storage, heapMebibytes);
-    }
-
-    @Tag("deep")
     @Test
     void aMemberOfTheLastReleaseRestrictsNothing() throws IOException {
         Map<String, String> environment =
@@ -105,7 +61,6 @@ final class RandomLargeRequestsIT {
                 TestMember victim = current.get(kill % 2);
                 boolean survived = loadAndKill(
                         current.stream().map(TestMember::endpoint).toList(),
-                        LOAD_SECONDS_MIN,
                         () -> members.stream().allMatch(TestMember::isRunning),
                         victim::kill);
                 members.forEach(member -> assertThat(member.log()).doesNotContain(OUT_OF_MEMORY));
@@ -141,7 +96,7 @@ final class RandomLargeRequestsIT {
     }
 
     /** Returns whether the members were alive until the kill. */
-    private boolean loadAndKill(List<String> endpoints, int secondsMin, BooleanSupplier alive, Runnable kill) {
+    private boolean loadAndKill(List<String> endpoints, BooleanSupplier alive, Runnable kill) {
         AtomicBoolean running = new AtomicBoolean(true);
         List<CompletableFuture<Void>> clients = IntStream.range(0, CLIENTS)
                 .mapToObj(number -> new LargeRequests(endpoints.get(number % endpoints.size()), random.nextLong()))
@@ -150,7 +105,8 @@ final class RandomLargeRequestsIT {
                         task -> new Thread(task).start()))
                 .toList();
         Await.holdsWithin(
-                Duration.ofSeconds(secondsMin + random.nextInt(2 * secondsMin + 1)), () -> !alive.getAsBoolean());
+                Duration.ofSeconds(LOAD_SECONDS_MIN + random.nextInt(2 * LOAD_SECONDS_MIN + 1)),
+                () -> !alive.getAsBoolean());
         // A full store refuses most puts, until a deletion and a compaction have happened to make room.
         Await.holdsWithin(
                 TIMEOUT,

@@ -1,0 +1,101 @@
+package io.kvorum.e2e.stress;
+
+import static io.kvorum.e2e.stress.Conditions.MIB;
+
+import com.google.protobuf.ByteString;
+import io.kvorum.e2e.fixtures.GrpcClient;
+import io.kvorum.e2e.fixtures.ManyKeys;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.IntStream;
+
+/**
+ * The writers' numbered keys. A key and its value depend only on the number.
+ *
+ * @param keys how many the writers overwrite, unless they only insert new ones
+ * @param rarity one key in so many has a value of {@code valueBytes}; the others have a short one
+ * @param entropyBits how many bits of each byte of a value are random
+ * @param gzip whether clients compress their requests
+ * @param residents the number of short keys that stay until the end
+ * @param ballast whether long keys nearly fill the memory limit before the clients start
+ */
+record Data(
+        int keys,
+        boolean inserts,
+        int keyPadding,
+        int valueBytes,
+        int rarity,
+        int entropyBits,
+        boolean gzip,
+        int residents,
+        boolean ballast) {
+    static final ManyKeys WRITTEN = new ManyKeys("data/");
+    static final ManyKeys BALLAST = new ManyKeys("ballast/");
+
+    private static final int OFFSETS = 4 * MIB;
+    private static final List<ByteString> POOLS = List.of(pool(0), pool(0x0f), pool(0xff));
+
+    static Data draw(Draw draw, Limit limit, int heapMib, Conditions.Settings settings) {
+        boolean state = limit == Limit.STATE_MEMORY;
+        boolean heap = limit == Limit.CLIENT_MEMORY;
+        int padding = state ? draw.oneOf(0, 20, 1025, 65_537) : limit == Limit.AGE ? 0 : draw.oneOf(0, 0, 20, 1025);
+        int largest = settings.requestBytes() - padding - 1024;
+        int abovePower = Integer.highestOneBit(largest / draw.oneOf(1, 2, 4)) + 1;
+        int large = draw.oneOf(largest, draw.between(largest / 4, largest), abovePower);
+        int value = switch (limit) {
+            case CLIENT_MEMORY -> large;
+            case QUOTA, DISK -> draw.oneOf(1025, 4097, 65_537, large, large);
+            case STATE_MEMORY, TIMEOUTS, AGE -> draw.oneOf(0, 8, 8, 100, 4097);
+        };
+        int liveMib = switch (limit) {
+            case QUOTA -> settings.quotaMib() * draw.oneOf(10, 40, 150) / 100;
+            case CLIENT_MEMORY -> settings.members() == 1 ? draw.oneOf(64, 128, 256) : 64;
+            case DISK, STATE_MEMORY -> draw.oneOf(4, 32);
+            case TIMEOUTS, AGE -> 1;
+        };
+        int rarity = value > 4097 && !heap && draw.percent(25) ? 8 : 1;
+        int keys = Math.max(1, liveMib * MIB / (64 + padding + value / rarity));
+        boolean inserts = limit.isSpace() && draw.percent(30);
+        boolean ballast = state || heap && settings.members() == 1 && heapMib <= 1024 && draw.percent(40);
+        int residents = draw.oneOf(0, 5_000, 5_000);
+        return new Data(
+                keys, inserts, padding, value, rarity, draw.oneOf(0, 4, 8), draw.percent(25), residents, ballast);
+    }
+
+    private static ByteString pool(int mask) {
+        byte[] bytes = new byte[OFFSETS + 10 * MIB];
+        new Random(mask).nextBytes(bytes);
+        IntStream.range(0, bytes.length).forEach(i -> bytes[i] = (byte) (bytes[i] & mask));
+        return ByteString.copyFrom(bytes);
+    }
+
+    /** Returns bytes that neither compress nor share a prefix with those of another number. */
+    static ByteString noise(int number, int length) {
+        return POOLS.get(2).substring(Math.floorMod(number * 65_599, OFFSETS)).substring(0, length);
+    }
+
+    static int numberOf(ByteString key) {
+        return Integer.parseInt(
+                        key.substring(WRITTEN.from().size()).substring(0, 9).toStringUtf8())
+                - 100_000_000;
+    }
+
+    ByteString key(int number) {
+        return GrpcClient.bytes(WRITTEN.prefix() + (100_000_000 + number)).concat(noise(number, keyPadding));
+    }
+
+    ByteString value(int number) {
+        int length = number % rarity == 0 ? valueBytes : 16;
+        return POOLS.get(entropyBits / 4).substring(number % OFFSETS).substring(0, length);
+    }
+
+    /** The average size of a key with its value and its revision. */
+    int rowBytes() {
+        return 64 + keyPadding + valueBytes / rarity;
+    }
+
+    /** The number of puts in one transaction. */
+    int batch() {
+        return Math.max(1, Math.min(Math.min(128, keys), MIB / 2 / (64 + keyPadding + valueBytes)));
+    }
+}

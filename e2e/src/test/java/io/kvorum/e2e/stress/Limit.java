@@ -1,0 +1,36 @@
+package io.kvorum.e2e.stress;
+
+import java.util.List;
+
+/** What a seed presses on. {@code TIMEOUTS} makes clients give up and retry, and {@code AGE} overwrites the same keys very often. */
+enum Limit {
+    QUOTA,
+    STATE_MEMORY,
+    DISK,
+    CLIENT_MEMORY,
+    TIMEOUTS,
+    AGE;
+
+    /** Consecutive seeds take turns, so that a short run tries every limit. Ageing takes minutes, so it is rare. */
+    static Limit of(long seed) {
+        List<Limit> turns = List.of(QUOTA, CLIENT_MEMORY, DISK, TIMEOUTS, QUOTA, CLIENT_MEMORY, DISK, STATE_MEMORY);
+        return seed % 25 == 0 ? AGE : turns.get(Math.floorMod(seed, turns.size()));
+    }
+
+    boolean isSpace() {
+        return this == QUOTA || this == STATE_MEMORY || this == DISK;
+    }
+
+    /** Whether a member's metrics show that it is at this limit. The run itself counts timeouts and writes. */
+    boolean isShownBy(Members.Metrics now) {
+        return switch (this) {
+            case QUOTA ->
+                now.of("etcd_mvcc_db_total_size_in_use_in_bytes") > 0.8 * now.of("etcd_server_quota_backend_bytes");
+            case STATE_MEMORY -> now.of("kvorum_state_memory_bytes") > 0.97 * now.of("kvorum_state_memory_limit_bytes");
+            case DISK -> now.of("kvorum_storage_lacks_space") + now.of("kvorum_raft_log_lacks_space") > 0;
+            case CLIENT_MEMORY ->
+                now.of("kvorum_client_memory_waiting") + now.of("kvorum_client_memory_refused_total") > 0;
+            case TIMEOUTS, AGE -> false;
+        };
+    }
+}

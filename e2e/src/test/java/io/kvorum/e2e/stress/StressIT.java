@@ -1,0 +1,105 @@
+package io.kvorum.e2e.stress;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.fail;
+import static org.junit.jupiter.api.DynamicTest.dynamicTest;
+
+import com.google.common.base.Throwables;
+import com.google.common.io.MoreFiles;
+import com.google.common.io.RecursiveDeleteOption;
+import io.kvorum.e2e.fixtures.PackagedServer;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Runs seeds, one after the other. Each option is a system property, or a variable for {@code .ci/run stress}:
+ *
+ * <ul>
+ *   <li>{@code kvorum.stress.seed}, {@code KVORUM_SEED}: the first seed. Without it and the minutes, the gate's seeds run.
+ *   <li>{@code kvorum.stress.minutes}, {@code KVORUM_MINUTES}: for how long further seeds start; 0 by default.
+ *   <li>{@code kvorum.stress.home}, {@code KVORUM_STRESS_HOME}: the absolute path of an unpacked server; this build's by default.
+ *   <li>{@code kvorum.stress.flags}, {@code KVORUM_STRESS_FLAGS}: further flags for all members, separated by spaces.
+ * </ul>
+ */
+final class StressIT {
+    /** These have passed repeatedly on a busy machine. */
+    private static final long[] GATE_SEEDS = {6, 31, 93, 1003, 2040};
+
+    private final String home = option("kvorum.stress.home", "KVORUM_STRESS_HOME", PackagedServer.HOME.toString());
+    private final String flags = option("kvorum.stress.flags", "KVORUM_STRESS_FLAGS", "");
+    private final Map<Limit, Integer> pressed = new EnumMap<>(Limit.class);
+    private final Map<Limit, Integer> reached = new EnumMap<>(Limit.class);
+
+    @TestFactory
+    Stream<DynamicTest> everyPromiseHolds(@TempDir Path directory) {
+        long chosen = Long.parseLong(option("kvorum.stress.seed", "KVORUM_SEED", "0"));
+        long minutes = Long.parseLong(option("kvorum.stress.minutes", "KVORUM_MINUTES", "0"));
+        long first = Math.max(1, chosen);
+        long end = System.nanoTime() + Duration.ofMinutes(minutes).toNanos();
+        LongStream seeds = chosen + minutes == 0
+                ? LongStream.of(GATE_SEEDS)
+                : LongStream.iterate(first, seed -> seed == first || System.nanoTime() < end, seed -> seed + 1);
+        var runs = seeds.mapToObj(seed -> dynamicTest("seed " + seed, () -> run(seed, directory.resolve("" + seed))));
+        return Stream.concat(runs, Stream.of(dynamicTest("some limit was reached", this::summarise)));
+    }
+
+    /** The variable wins, because the deep tier sets the property. */
+    private static String option(String property, String variable, String otherwise) {
+        return System.getenv().getOrDefault(variable, System.getProperty(property, otherwise));
+    }
+
+    private void run(long seed, Path directory) throws IOException {
+        // This builds the startup cache, if the tests are to have one.
+        PackagedServer.launcher();
+        var server = new Installation(
+                Path.of(home),
+                flags.isBlank() ? List.of() : List.of(flags.strip().split(" +")));
+        Conditions conditions = Conditions.of(seed);
+        System.out.println(conditions);
+        Path logs = Files.createDirectories(
+                Path.of("target", "stress", "seed-" + seed).toAbsolutePath());
+        Records records = new Records();
+        List<String> broken = new ArrayList<>();
+        try (Members members =
+                        new Members(conditions, server, Files.createDirectories(directory), logs, records.lacking);
+                Run run = new Run(conditions, members, records)) {
+            broken.addAll(run.perform());
+        } catch (RuntimeException | AssertionError failure) {
+            broken.add("the run failed: " + Throwables.getStackTraceAsString(failure));
+        }
+        MoreFiles.deleteRecursively(directory, RecursiveDeleteOption.ALLOW_INSECURE);
+        records.diary.add(conditions + "\nsteps: " + records.outcomes + "\n" + String.join("\n", broken));
+        Files.write(logs.resolve("run.txt"), records.diary);
+        pressed.merge(conditions.limit(), 1, Integer::sum);
+        records.reached.forEach(limit -> reached.merge(limit, 1, Integer::sum));
+        String result = broken.isEmpty() ? "passed" : "FAILED: " + String.join("\n", broken);
+        String report = "seed %d %s%n  reached: %s; not available here: %s"
+                .formatted(seed, result, records.reached, records.lacking);
+        System.out.println(report);
+        if (!broken.isEmpty()) {
+            String command = "KVORUM_STRESS_HOME='%s' KVORUM_STRESS_FLAGS='%s' KVORUM_SEED=%d .ci/run stress";
+            fail("%s%n%s%nlogs: %s%nto repeat it: %s", report, conditions, logs, command.formatted(home, flags, seed));
+        }
+    }
+
+    private void summarise() {
+        System.out.printf("seeds that pressed on each limit: %s%nseeds that reached it: %s%n", pressed, reached);
+        // A single seed may miss its limit.
+        if (pressed.size() > 1) {
+            assertThat(reached)
+                    .as("the limits reached; without any, the run has tested nothing")
+                    .isNotEmpty();
+        }
+    }
+}

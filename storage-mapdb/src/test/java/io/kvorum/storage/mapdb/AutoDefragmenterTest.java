@@ -243,7 +243,7 @@ final class AutoDefragmenterTest {
         long copied = 1_000 * MIB;
         for (long freeAtFirst = 1_300 * MIB; freeAtFirst < 4_000 * MIB; freeAtFirst += 50 * MIB) {
             long wasted = 0;
-            while (!AutoDefragmenter.isDue(wasted, copied, freeAtFirst - wasted)) {
+            while (wasted < freeAtFirst && !AutoDefragmenter.isDue(wasted, copied, freeAtFirst - wasted)) {
                 wasted += MIB;
             }
             assertThat(freeAtFirst - wasted - copied).isGreaterThanOrEqualTo(128 * MIB);

@@ -134,6 +134,25 @@ final class AutoReclaimTest {
                         .containsExactly(alarm(1, AlarmType.NOSPACE)));
     }
 
+    @Test
+    void anAlarmThatOneLargePutRaisedStaysDisarmedWhileSmallerOnesFit() {
+        start(1, reclaiming(QUOTA, Long.MAX_VALUE, RETENTION));
+        IntStream.range(0, 90).forEach(i -> put("k" + i));
+        assertThatThrownBy(() -> keys.put("large", "v".repeat((int) QUOTA / 5)))
+                .hasMessageContaining("database space exceeded");
+
+        AlarmRequest disarm = AlarmRequest.newBuilder()
+                .setAction(AlarmRequest.AlarmAction.DEACTIVATE)
+                .setMemberID(1)
+                .setAlarm(AlarmType.NOSPACE)
+                .build();
+        world.call(world.node(1).service(Maintenance.class)::alarm, disarm);
+        keys.put("small", "");
+        world.run(Duration.ofSeconds(1));
+
+        assertThat(alarms()).isEmpty();
+    }
+
     /** There is always some history beyond the retention, which must not suspend the quota for ever. */
     @Test
     void theQuotaStopsInsertsAlthoughOneKeyKeepsChanging() {

@@ -227,6 +227,9 @@ public final class SpaceCheck {
         if (!mayBeDone && isExceededBy(cost)) {
             refuse(context, cost, reply::fail);
         } else if (cost == 0 || !lacksDiskSpace()) {
+            if (refusedCost > 0 && cost > 0 && !mayBeDone) {
+                refusedCost = 0; // Smaller writes fit, so the member is not full.
+            }
             return true;
         } else if (!isSoleVoter.getAsBoolean()) {
             String text = "the disk of this member is nearly full";

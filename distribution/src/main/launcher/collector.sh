@@ -16,7 +16,7 @@ check_tuning() {
     /^-XX:.?(Initial|Min|Aggressive|SoftMax|DefaultMax)(Heap|RAM)/')
   [ "$_kv_tuning" != "$_kv_release" ] || return
   _kv_tuning=$(printf '%s\n' "$_kv_tuning" | grep -vxF -e "$_kv_release" | tr '\n' ' ')
-  keep_serial "options for the collector or its generations are changed${_kv_tuning:+: }$_kv_tuning"
+  keep_serial "options for the collector or its generations are changed${_kv_tuning:+: }${_kv_tuning:-, or the heap is very small}"
 }
 
 # Takes the member's arguments, and prints the settings of all sources, roughly as NAME:VALUE.
@@ -66,7 +66,7 @@ check_room() {
       /^Heap Max Capacity:/ { heap = mebibytes($4) }
       !/^(-XX:|Error: (Could not create|A fatal))/ { error = error " " $0 }
       END {
-        if (!heap) print "the JVM does not start with the #G1: options of jvm.options:" error
+        if (!heap) print "the JVM does not start with this heap size and the #G1: options of jvm.options:" error
         else if (cores < 2) print "the JVM sees fewer than two cores"
         else if (heap < 1024) print "the maximum heap is below 1 GiB"
         else if (memory - heap < 512) print "less than 512 MiB of memory is left beside the heap"
@@ -93,7 +93,7 @@ choose_collector() (
   else
     [ -n "$_kv_g1" ] || keep_serial 'jvm.options has no #G1: lines'
     check_tuning
-    ! needs_tight_packing "$@" || keep_serial 'the settings select the memory storage, allow requests of 2 MB or more, or come from a pipe'
+    ! needs_tight_packing "$@" || keep_serial 'the settings select the memory storage, allow requests of 2 MB or more, or come from a pipe; with such settings, G1 can run out of heap'
     check_room
   fi
   printf '%s\n' "${_kv_g1:--XX:+UseG1GC}"

@@ -177,6 +177,9 @@ final class LauncherTest {
         assertThat(launch(0, "-XX:-UseContainerSupport")).doesNotContain(half);
         variables.put("JAVA_TOOL_OPTIONS", "-XX:MaxRAM=1g");
         assertThat(launch(0, "")).contains("-XX:MaxHeapSize=" + (512 << 20));
+        Path file = Files.writeString(directory.resolve("options"), "-XX:MaxRAM=1g");
+        variables.put("JAVA_TOOL_OPTIONS", "'-XX:VMOptionsFile=" + file + "'");
+        assertThat(launch(0, "")).contains("-XX:MaxHeapSize=" + (512 << 20));
     }
 
     @Test
@@ -244,11 +247,11 @@ final class LauncherTest {
     /** The scripts pose as updates of Java 17 with and without the option. */
     @Test
     void theNativeHeapIsTrimmedIfTheJvmHasTheOption() throws Exception {
-        String version = "[ \"$1\" != -Xinternalversion ] || exec echo 'OpenJDK JRE (17.0.1+1)'\n";
+        String version = "case $* in *-Xinternalversion) exec echo 'OpenJDK JRE (17.0.1+1)' ;; esac\n";
 
         wrapJava(version + "echo \"$*\"; exit");
         assertThat(launch(0, "")).contains("-XX:TrimNativeHeapInterval=10000");
-        wrapJava(version + "case $* in *Trim*) exit 1 ;; esac; echo \"$*\"; exit");
+        wrapJava("case $* in *Trim*) exit 1 ;; esac\n" + version + "echo \"$*\"; exit");
         assertThat(launch(0, "")).contains("io.kvorum.server.Main");
     }
 

@@ -205,7 +205,7 @@ final class LauncherIT {
         PackagedServer.copyLauncherTo(directory);
         Path java = Files.writeString(directory.resolve("bin/java"), """
             #!/bin/sh
-            [ "$1" != -Xinternalversion ] || exec echo 'OpenJDK JRE (99+1)'
+            case $* in *-Xinternalversion) exec echo 'OpenJDK JRE (99+1)' ;; esac
             printf '%%s\\n' "$@" >arguments
             touch "$(sed -n 's/^-XX:AOTCacheOutput=//p' arguments)"
             exec '%s/bin/java' $(sed -n 's/AOTAdapterCaching/Removed/; /^-XX:[+-]/p' arguments) -version

@@ -65,7 +65,8 @@ final class PluginLogsIT {
 
     @Test
     void aStartThatIsRefusedShowsThePluginsNotices() {
-        try (ServerProcess refused = ServerProcess.in(directory).run(List.of("--plugin-dir=" + directory, "--storage=none"))) {
+        try (ServerProcess refused =
+                ServerProcess.in(directory).run(List.of("--plugin-dir=" + directory, "--storage=none"))) {
             assertThat(refused.exitStatus()).isNotZero();
             assertThat(refused.log()).containsOnlyOnce("a notice to show");
         }

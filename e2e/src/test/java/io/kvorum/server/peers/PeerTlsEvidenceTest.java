@@ -32,9 +32,9 @@ import java.lang.reflect.Proxy;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
-import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -208,29 +208,27 @@ final class PeerTlsEvidenceTest {
         try (ServerSocket listener = new ServerSocket(0, 2, InetAddress.getByName("127.0.0.1"))) {
             AtomicBoolean tookIdentity = new AtomicBoolean();
             CompletableFuture<Void> responded = CompletableFuture.runAsync(
-                    () -> respondUnlessTheStreamEnds(listener, tookIdentity), task -> new Thread(task).start());
+                    () -> respondOnlyToTheSecondProbe(listener, tookIdentity), task -> new Thread(task).start());
             ServerUrl url = ServerUrl.parse("https://127.0.0.1:" + listener.getLocalPort());
 
             new TlsCheckedTransport(new NoPeers(), "test", url, tookIdentity::get, true).start();
 
-            responded.get();
+            assertThat(responded).succeedsWithin(Duration.ofSeconds(60));
         }
     }
 
-    private static void respondUnlessTheStreamEnds(ServerSocket listener, AtomicBoolean tookIdentity) {
-        while (true) {
-            try (Socket peer = listener.accept()) {
+    private static void respondOnlyToTheSecondProbe(ServerSocket listener, AtomicBoolean tookIdentity) {
+        try {
+            try (Socket ended = listener.accept()) {
                 tookIdentity.set(true);
-                peer.setSoTimeout(200);
-                try {
-                    peer.getInputStream().transferTo(OutputStream.nullOutputStream());
-                } catch (SocketTimeoutException stillOpen) {
-                    peer.getOutputStream().write(new byte[] {22, 3});
-                    return;
-                }
-            } catch (IOException failure) {
-                throw new UncheckedIOException(failure);
+                ended.getInputStream().transferTo(OutputStream.nullOutputStream());
             }
+            try (Socket open = listener.accept()) {
+                open.getOutputStream().write(new byte[] {22, 3});
+                open.getInputStream().transferTo(OutputStream.nullOutputStream());
+            }
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
         }
     }
 

@@ -47,7 +47,8 @@ record TlsCheckedTransport(
         byte[] hello = probe ? clientHello() : new byte[0];
         transport.start();
         boolean unproven = probe && !tookIdentity.getAsBoolean() && !respondsWithTls(hello, true);
-        // A listener whose handshake runs on another thread may close at the end of the stream, before it has responded.
+        // A listener whose handshake runs on another thread may close at the end of the stream, before it has
+        // responded.
         if (tookIdentity.getAsBoolean() && (!unproven || respondsWithTls(hello, false))) {
             return;
         }

@@ -41,7 +41,7 @@ public final class ClusterSettings {
     public static final ConfigKey<Boolean> AUTO_RECLAIM = ConfigKey.bool(
             "auto-reclaim",
             false,
-            "Compacts the oldest history when the quota, the memory limit or the disk runs short, and disarms this"
+            "Compacts the oldest history when the quota, the memory limit or the disk runs short, and disarms any"
                     + " member's NOSPACE alarm when there is room again.");
     public static final ConfigKey<Duration> AUTO_RECLAIM_RETENTION = ConfigKey.duration(
                     "auto-reclaim-retention", Duration.ofSeconds(30), "History that --auto-reclaim never removes.")

@@ -26,6 +26,7 @@ final class AutoDefragmenter {
     private final boolean enabled;
     private final AtomicBoolean scheduled = new AtomicBoolean();
     private long retrySeconds = RETRY_SECONDS_MIN;
+    private boolean backingOff;
     private volatile boolean closed;
 
     /** @param lane the one that runs rebuilds */
@@ -62,7 +63,7 @@ final class AutoDefragmenter {
             Generation generation = storage.usable();
             long wasted = generation.wastedBytes();
             long copied = generation.rebuiltBytes(storage.factory().usesValueFiles());
-            if (enabled && isDue(wasted, copied, storage.space().bytes())) {
+            if (enabled && !backingOff && isDue(wasted, copied, storage.space().bytes())) {
                 storage.rebuild(false).whenComplete((done, failure) -> onRebuilt(wasted, copied, failure));
             } else {
                 scheduled.set(false);
@@ -73,24 +74,32 @@ final class AutoDefragmenter {
         } catch (RuntimeException failed) {
             if (!closed) {
                 LOG.warn("cannot measure the unused space in the storage; retrying later: {}", failed.toString());
-                retryLater();
+                retryLater(this::check);
             }
         }
     }
 
     /** The rebuild has logged its failure. */
     private void onRebuilt(long wasted, long copied, @Nullable Throwable failure) {
-        if (failure != null) {
-            retryLater();
-            return;
+        if (failure == null) {
+            LOG.info(
+                    "defragmented the storage: copied {} MiB to free {} MiB of deleted rows",
+                    copied >> 20,
+                    wasted >> 20);
+            retrySeconds = RETRY_SECONDS_MIN;
+        } else {
+            backingOff = true;
+            retryLater(() -> {
+                backingOff = false;
+                wake();
+            });
         }
-        LOG.info("defragmented the storage: copied {} MiB to free {} MiB of deleted rows", copied >> 20, wasted >> 20);
-        retrySeconds = RETRY_SECONDS_MIN;
         scheduled.set(false);
+        wake(); // Another store may have been installed meanwhile.
     }
 
-    private void retryLater() {
-        runtime.schedule(lane, Duration.ofSeconds(retrySeconds), this::check);
+    private void retryLater(Runnable task) {
+        runtime.schedule(lane, Duration.ofSeconds(retrySeconds), task);
         retrySeconds = Math.min(RETRY_SECONDS_MAX, 2 * retrySeconds);
     }
 

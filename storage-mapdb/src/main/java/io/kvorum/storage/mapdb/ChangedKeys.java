@@ -3,6 +3,7 @@ package io.kvorum.storage.mapdb;
 import io.kvorum.spi.Bytes;
 import io.kvorum.spi.storage.Keyspace;
 import io.kvorum.spi.storage.WriteBatch;
+import io.kvorum.storage.mapdb.disk.FreeSpace;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,6 +14,10 @@ import java.util.List;
  */
 final class ChangedKeys {
     private static final int KEY_BYTES = 80;
+    private static final int SLICE_KEYS = 64;
+
+    /** Changed pages stay in the heap until they are committed. */
+    private static final long UNCOMMITTED_BYTES_MAX = 4L << 20;
 
     private final long keysMax;
     private final List<Keyspace> keyspaces = new ArrayList<>();
@@ -46,17 +51,24 @@ final class ChangedKeys {
     }
 
     /** Brings the rows of these keys from one store to the other; references stay references if both share their value files. */
-    void copy(Reading from, Generation to) throws IOException {
+    void copy(Reading from, Generation to, FreeSpace.Write beforeCommit) throws IOException {
         if (isOverflown()) {
             throw new IllegalStateException("too much was written while the store was being rebuilt;"
                     + " raise --storage-mapdb-defragment-bytes-max");
         }
-        to.inBatch(() -> copyRows(from, to));
+        for (int first = 0; first < keys.size(); first += SLICE_KEYS) {
+            int start = first;
+            to.inBatch(() -> copyRows(from, to, start, Math.min(keys.size(), start + SLICE_KEYS)));
+            if (to.uncommittedBytes() > UNCOMMITTED_BYTES_MAX) {
+                beforeCommit.run();
+                to.commit(to.freeze());
+            }
+        }
     }
 
-    private void copyRows(Reading from, Generation to) {
+    private void copyRows(Reading from, Generation to, int start, int end) {
         boolean shared = from.generation().values() == to.values();
-        for (int i = 0; i < keys.size(); i++) {
+        for (int i = start; i < end; i++) {
             Keyspace keyspace = keyspaces.get(i);
             Bytes key = keys.get(i);
             Bytes value = shared ? from.stored(keyspace, key) : from.get(keyspace, key);

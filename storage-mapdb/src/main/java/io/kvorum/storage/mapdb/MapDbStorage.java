@@ -68,6 +68,7 @@ final class MapDbStorage implements StorageBackend {
     private final GenerationFactory factory;
     private final Metrics.Counter damages;
     private volatile Generation current;
+    private volatile boolean closing;
     private volatile boolean closed;
 
     /** Guarded by the writer's lock: null unless a rebuild runs. */
@@ -422,6 +423,9 @@ final class MapDbStorage implements StorageBackend {
                     ? running.stage().exceptionally(logged -> null).thenCompose(ended -> rebuild(true))
                     : running.stage();
         }
+        if (closing) {
+            mine.cancel();
+        }
         if (!rebuildLane.offer(mine)) {
             rebuild.set(null);
             return CompletableFuture.failedFuture(new IllegalStateException("the rebuild lane is full"));
@@ -460,7 +464,7 @@ final class MapDbStorage implements StorageBackend {
         try {
             usable();
             finished.requireWanted();
-            changedKeys.copy(old, next);
+            changedKeys.copy(old, next, () -> {});
             next.adoptValues();
             next.commit(next.freeze());
             generations.prepareSwitch(next.directory());
@@ -560,6 +564,7 @@ final class MapDbStorage implements StorageBackend {
 
     @Override
     public void close() {
+        closing = true;
         space.close();
         scrub.close();
         collector.close();

@@ -27,12 +27,16 @@ final class Rebuild implements Runnable {
     /** Few enough for the writer to wait for: some ten milliseconds. */
     private static final int LAST_ROUND_KEYS = 2_000;
 
+    /** A member rejects writes with less free space. An automatic rebuild must not cause that, but may end it. */
+    private static final long WRITABLE_BYTES = 64L << 20;
+
     private final MapDbStorage storage;
     private final ValueCollector collector;
     private final boolean sharesValues;
     private final boolean requested;
     private final CompletableFuture<Void> stage = new CompletableFuture<>();
     private volatile boolean cancelled;
+    private long reserve;
     private Generation next;
 
     /** @param requested whether an operator asked for it; only then is the dead space in the value files reclaimed too */
@@ -58,7 +62,9 @@ final class Rebuild implements Runnable {
             requireWanted();
             rebuild();
         } catch (IOException | RuntimeException | Error failed) {
-            LOG.warn("failed to rebuild the store; it stays in use unchanged: {}", failed.toString());
+            if (!cancelled) {
+                LOG.warn("failed to rebuild the store; it stays in use unchanged: {}", failed.toString());
+            }
             failure = failed;
         }
         try {
@@ -79,7 +85,8 @@ final class Rebuild implements Runnable {
         if (sharesValues && requested) {
             collector.defragment(this::requireWanted);
         }
-        storage.space().require(storage.usable().rebuiltBytes(sharesValues));
+        reserve = requested || storage.space().bytes() < WRITABLE_BYTES ? 0 : WRITABLE_BYTES + WRITABLE_BYTES / 8;
+        storage.space().require(storage.usable().rebuiltBytes(sharesValues) + reserve);
         try (MapDbSnapshot snapshot = storage.beginRebuild()) {
             List<Keyspace> keyspaces = storage.usable().keyspaces();
             next = sharesValues
@@ -95,7 +102,10 @@ final class Rebuild implements Runnable {
         for (int round = 0; round < ROUNDS_MAX; round++) {
             ChangedKeys changed = storage.takeChangedKeys();
             try (Reading present = storage.read()) {
-                changed.copy(present, next);
+                changed.copy(present, next, () -> {
+                    requireWanted();
+                    storage.space().require(reserve);
+                });
             }
             next.values().sync();
             next.commit(next.freeze());
@@ -121,7 +131,7 @@ final class Rebuild implements Runnable {
             for (long count = 1; rows.next(); count++) {
                 requireWanted();
                 if (count % ROWS_PER_SPACE_CHECK == 0) {
-                    storage.space().require(0);
+                    storage.space().require(reserve);
                 }
                 load.storedRow(keyspace, rows.key(), rows.value());
             }

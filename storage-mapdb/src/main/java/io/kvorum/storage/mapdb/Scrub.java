@@ -82,7 +82,10 @@ final class Scrub {
     private void look(Reading reading) {
         Generation generation = reading.generation();
         if (generation != scrubbed || values.isDone()) {
-            values = new ValueScrub();
+            // A rebuild keeps the value files, and may recur before they are all verified
+            if (scrubbed == null || generation.values() != scrubbed.values() || values.isDone()) {
+                values = new ValueScrub();
+            }
             scrubbed = generation;
             next = 0;
         }

@@ -9,11 +9,15 @@ import io.kvorum.spi.storage.Keyspace;
 import io.kvorum.spi.storage.RowCursor;
 import io.kvorum.spi.storage.StorageSnapshot;
 import io.kvorum.spi.storage.WriteBatch;
+import io.kvorum.spi.volume.VolumeFile;
+import io.kvorum.spi.volume.VolumeFileDecorator;
 import io.kvorum.storage.mapdb.disk.StorageSettings;
 import io.kvorum.storage.mapdb.page.JournaledVolume;
 import io.kvorum.storage.mapdb.page.PageStore;
 import io.kvorum.tck.FaultyVolume;
 import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -48,6 +52,7 @@ final class AutoDefragmenterTest {
     /** A rebuild creates the directory of its new store after it has taken its snapshot, and without the writer's lock. */
     private static final class HookedVolume extends FaultyVolume {
         int stores;
+        long largestSync;
         Runnable duringRebuild = () -> {};
 
         @Override
@@ -57,6 +62,26 @@ final class AutoDefragmenterTest {
                 stores++;
                 duringRebuild.run();
             }
+        }
+
+        @Override
+        public VolumeFile open(Path path, Mode mode) throws IOException {
+            return new VolumeFileDecorator(super.open(path, mode)) {
+                private long unsynced;
+
+                @Override
+                public void write(ByteBuffer source, long position) throws IOException {
+                    unsynced += path.endsWith(PageStore.JOURNAL) ? source.remaining() : 0;
+                    super.write(source, position);
+                }
+
+                @Override
+                public void sync() throws IOException {
+                    largestSync = Math.max(largestSync, unsynced);
+                    unsynced = 0;
+                    super.sync();
+                }
+            };
         }
 
         int rebuilds() {
@@ -154,8 +179,14 @@ final class AutoDefragmenterTest {
             store.simulation.runFor(Duration.ofSeconds(30));
             assertThat(files.rebuilds()).isZero();
 
-            files.setFreeBytes(40 * MIB);
+            files.setFreeBytes(64 * MIB + 1);
             store.simulation.runFor(Duration.ofSeconds(30));
+            assertThat(files.rebuilds())
+                    .as("the copy would make the member reject writes")
+                    .isZero();
+
+            files.setFreeBytes(40 * MIB);
+            store.simulation.runFor(Duration.ofSeconds(60));
             assertThat(store.storage.stats().onDisk()).isLessThan(MIB);
             assertThat(rows(store)).isEqualTo(liveRows());
         }
@@ -212,6 +243,45 @@ final class AutoDefragmenterTest {
             store.settle();
             assertThat(rows(store)).hasSize(40 + LIVE_ROWS);
             assertThat(store.valueFileBytes()).isLessThan(valueBytes / 2);
+        }
+    }
+
+    @Test
+    void theRowsThatChangeDuringARebuildAreCommittedInParts() {
+        try (SimulatedStore store = new SimulatedStore(files, directory)) {
+            WriteBatch batch = new WriteBatch();
+            for (long row = 1; row <= 15_000; row++) {
+                batch.put(RecordedBatches.ROWS, StorageMeasurement.key(row), Bytes.wrap(new byte[1_000]));
+            }
+            files.duringRebuild = () -> store.storage.apply(batch);
+            files.largestSync = 0;
+            store.await(store.storage.defragment());
+
+            assertThat(files.largestSync).isBetween(MIB, 10 * MIB);
+            assertThat(rows(store)).hasSize(15_000);
+        }
+    }
+
+    @Test
+    void theScrubOfTheValueFilesContinuesAfterARebuild() throws IOException {
+        Config slowScrub = Config.builder(StorageSettings.KEYS)
+                .set(StorageSettings.SCRUB_BYTES_PER_SECOND, MIB)
+                .build();
+        try (SimulatedStore store = new SimulatedStore(files, directory, slowScrub)) {
+            store.runtime.onHalt(halt -> {});
+            store.put(LongStream.rangeClosed(1, 1_500).boxed().toList());
+            store.flush();
+            List<Path> values = store.valueFiles();
+            Path last = values.get(values.size() - 1);
+            try (RandomAccessFile file = new RandomAccessFile(last.toFile(), "rw")) {
+                file.seek(file.length() / 2);
+                file.writeLong(1);
+            }
+            for (int round = 0; round < 6 && store.runtime.halted() == null; round++) {
+                store.await(store.storage.defragment());
+                store.simulation.runFor(Duration.ofSeconds(6));
+            }
+            assertThat(store.runtime.halted()).isNotNull();
         }
     }
 

@@ -74,7 +74,7 @@ public final class TuningSettings {
                                 "bootstrap-defrag-threshold-megabytes",
                                 0,
                                 "Defragments at startup if that frees at least this many megabytes."),
-                        "Kvorum does not defragment at startup; use etcdctl defrag"),
+                        "Kvorum reclaims space while it runs"),
                 Setting.active(TUNING, MAX_LEARNERS),
                 Setting.active(TUNING, DOWNGRADE_CHECK_TIME),
                 Setting.active(TUNING, FEATURE_GATES));

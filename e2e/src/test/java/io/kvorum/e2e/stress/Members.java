@@ -153,9 +153,22 @@ final class Members implements AutoCloseable {
         requireAlive();
         member.kill();
         logsOfKilled.add(member.log());
-        smallDisks.values().forEach(SmallDisk::makeRoom);
+        makeRoom();
         member.launch();
         Await.holdsWithin(Run.TIMEOUT, () -> !member.isRunning() || member.log().contains("serving client traffic"));
+    }
+
+    /**
+     * Deletes the other program's files. If the member's own data has filled the disk, the manual tells the operator to enlarge it. In a
+     * cluster, that can still happen later, because the other members accept writes.
+     */
+    void makeRoom() {
+        for (SmallDisk disk : smallDisks.values()) {
+            disk.makeRoom();
+            if (metricsUrls.size() > 1 || disk.freeBytes() < HEALTHY_FREE_BYTES) {
+                disk.resize(2048);
+            }
+        }
     }
 
     void lose(TestMember member) {

@@ -8,7 +8,6 @@ import io.grpc.Status;
 import io.kvorum.api.etcdserverpb.CompactionRequest;
 import io.kvorum.api.etcdserverpb.LeaseLeasesRequest;
 import io.kvorum.e2e.fixtures.ManyKeys;
-import io.kvorum.e2e.fixtures.SmallDisk;
 import io.kvorum.testing.Await;
 import io.kvorum.testing.TestMember;
 import java.time.Duration;
@@ -128,7 +127,7 @@ final class Run implements AutoCloseable {
         int rounds = modest.rounds.get();
         Duration longest = TIMEOUT.plusSeconds(ServicePromises.OUTAGE_SECONDS_MAX);
         observe(longest, () -> modest.rounds.get() > rounds || !members.hasHealthyMajority());
-        members.smallDisks.values().forEach(SmallDisk::makeRoom);
+        members.makeRoom();
         letGo();
     }
 

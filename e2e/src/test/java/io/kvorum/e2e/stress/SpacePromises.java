@@ -115,16 +115,21 @@ final class SpacePromises {
             DefragmentRequest defragment = DefragmentRequest.getDefaultInstance();
             run.atEachMember(member ->
                     member.insist(connection -> connection.maintenance().defragment(defragment)));
+        }
+        run.atEachMember(member -> member.insist(connection -> {
+            // The member measures the freed space a little later, so an operator may have to disarm the alarm again.
             var disarm = AlarmRequest.newBuilder()
                     .setAction(AlarmRequest.AlarmAction.DEACTIVATE)
                     .setAlarm(AlarmType.NOSPACE);
-            for (var alarm : run.operator.insist(Connection::alarms)) {
-                disarm.setMemberID(alarm.getMemberID());
-                run.operator.insist(connection -> connection.maintenance().alarm(disarm.build()));
+            if (!run.conditions.settings().autoReclaim()) {
+                for (var alarm : connection.alarms()) {
+                    connection
+                            .maintenance()
+                            .alarm(disarm.setMemberID(alarm.getMemberID()).build());
+                }
             }
-        }
-        run.atEachMember(member -> member.insist(
-                connection -> connection.kv().put(Requests.put("resumed", "").build())));
+            return connection.kv().put(Requests.put("resumed", "").build());
+        }));
     }
 
     /** With {@code --auto-reclaim}, no write is refused while the live data and the retained history take 55 % of the quota. */
@@ -142,6 +147,8 @@ final class SpacePromises {
                 assertThat(status.toString()).as("put %d of %d", i + 1, count).doesNotContain("space exceeded");
                 Await.pause(Duration.ofSeconds(4).dividedBy(count));
             }
+            // Applications compact too, so the deletion may be all the history that there is.
+            run.compact();
             run.delete(Data.WRITTEN);
         }
     }

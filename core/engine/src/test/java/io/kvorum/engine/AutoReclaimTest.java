@@ -147,6 +147,7 @@ final class AutoReclaimTest {
                 .setAlarm(AlarmType.NOSPACE)
                 .build();
         world.call(world.node(1).service(Maintenance.class)::alarm, disarm);
+        assertThat(alarms()).as("before any write").isEmpty();
         keys.put("small", "");
         world.run(Duration.ofSeconds(1));
 

@@ -174,6 +174,13 @@ public final class SpaceCheck {
                 : alarms;
     }
 
+    /** A client has disarmed NOSPACE, so only a member that rejects every write keeps listing it. Any thread. */
+    public void onDisarmed() {
+        if (!isExceededBy(1) && !lacksDiskSpace()) {
+            refusedCost = 0;
+        }
+    }
+
     /** Counts a command if it is of a kind that needs space. Apply lane. */
     public void noteExecuted(Operation<?, ?> kind) {
         boolean writesKeys = kind == Operations.PUT || kind == Operations.TXN || kind == Operations.V2_KEY_WRITE;

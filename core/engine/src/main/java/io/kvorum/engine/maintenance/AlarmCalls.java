@@ -48,6 +48,7 @@ public record AlarmCalls(
         if (request.getAlarm() == AlarmType.CORRUPT && own && progress.isDiverged()) {
             logStays(AlarmType.CORRUPT, progress.condition().divergence().description());
         } else if (request.getAlarm() == AlarmType.NOSPACE) {
+            space.onDisarmed();
             if (request.getMemberID() == memory.limit().member().value() && memory.isFull()) {
                 logStays(AlarmType.NOSPACE, memory.describeFull());
             }

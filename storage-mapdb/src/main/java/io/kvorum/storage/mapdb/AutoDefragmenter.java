@@ -2,6 +2,7 @@ package io.kvorum.storage.mapdb;
 
 import io.kvorum.spi.runtime.Lane;
 import io.kvorum.spi.runtime.NodeRuntime;
+import io.kvorum.spi.volume.VolumeFullException;
 import java.time.Duration;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -89,6 +90,10 @@ final class AutoDefragmenter {
             retrySeconds = RETRY_SECONDS_MIN;
         } else {
             backingOff = true;
+            if (failure instanceof VolumeFullException) {
+                // The waste keeps growing, and writes may soon depend on this rebuild.
+                retrySeconds = Math.min(retrySeconds, 4 * RETRY_SECONDS_MIN);
+            }
             retryLater(() -> {
                 backingOff = false;
                 wake();

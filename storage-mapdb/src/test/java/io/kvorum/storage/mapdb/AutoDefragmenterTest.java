@@ -180,13 +180,13 @@ final class AutoDefragmenterTest {
             assertThat(files.rebuilds()).isZero();
 
             files.setFreeBytes(64 * MIB + 1);
-            store.simulation.runFor(Duration.ofSeconds(30));
+            store.simulation.runFor(Duration.ofMinutes(10));
             assertThat(files.rebuilds())
                     .as("the copy would make the member reject writes")
                     .isZero();
 
             files.setFreeBytes(40 * MIB);
-            store.simulation.runFor(Duration.ofSeconds(60));
+            store.simulation.runFor(Duration.ofSeconds(70));
             assertThat(store.storage.stats().onDisk()).isLessThan(MIB);
             assertThat(rows(store)).isEqualTo(liveRows());
         }

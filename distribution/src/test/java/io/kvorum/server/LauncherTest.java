@@ -175,6 +175,8 @@ final class LauncherTest {
         assertThat(launch(0, "-Xmx300m")).contains("-XX:MaxHeapSize=" + (300 << 20));
         assertThat(launch(0, "-XX:MaxRAM=1g")).contains("-XX:MaxHeapSize=" + (512 << 20));
         assertThat(launch(0, "-XX:-UseContainerSupport")).doesNotContain(half);
+        Path unrelated = Files.writeString(directory.resolve("unrelated"), "-Dx=y");
+        assertThat(launch(0, "@" + unrelated).contains(half)).isEqualTo(mayMiss);
         variables.put("JAVA_TOOL_OPTIONS", "-XX:MaxRAM=1g");
         assertThat(launch(0, "")).contains("-XX:MaxHeapSize=" + (512 << 20));
         Path file = Files.writeString(directory.resolve("options"), "-XX:MaxRAM=1g");

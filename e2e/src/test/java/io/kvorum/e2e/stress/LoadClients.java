@@ -70,6 +70,9 @@ final class LoadClients {
     static void delete(Client client) {
         Draw draw = client.draw;
         client.pause(draw.longTail(100, 4_000));
+        if (client.isStopping()) {
+            return; // A deletion with an unknown outcome would exempt its keys from the check of writes.
+        }
         int first = draw.oneOf(0, client.anyNumber());
         int count = draw.oneOf(client.data.keys(), draw.longTail(1, client.data.keys()));
         var request = DeleteRangeRequest.newBuilder().setPrevKv(draw.percent(30));

@@ -124,7 +124,7 @@ public final class Main {
             }
             return 0;
         } catch (ConfigurationException wrong) {
-            // What a plug-in has logged may explain why it did not load.
+            // A plug-in's messages may explain why it did not load.
             applyDefaultLogging(arguments, environment);
             return report(wrong);
         } catch (RemovedMemberException removed) {

@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 
-/** What happens to a member while the clients press on a limit. */
+/** An event that hits a member while the clients press on a limit. */
 enum Accident {
     KILL_AND_RESTART,
     PAUSE,

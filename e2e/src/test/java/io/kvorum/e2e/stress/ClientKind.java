@@ -63,7 +63,7 @@ enum ClientKind {
             clients.keySet().removeAll(List.of(DELETER, COMPACTOR));
             clients.replaceAll((kind, count) -> kind == WRITER ? 8 : 1);
         }
-        // What the clients hold must fit into the test's own heap.
+        // The clients' buffers must fit into the test's own heap.
         clients.replaceAll((kind, count) -> Math.min(count, 200 * MIB / (1 + data.valueBytes())));
         return clients;
     }

@@ -2,7 +2,7 @@ package io.kvorum.e2e.stress;
 
 import java.util.List;
 
-/** What a seed presses on. {@code TIMEOUTS} makes clients give up and retry, and {@code AGE} overwrites the same keys very often. */
+/** The limit that a seed presses on. {@code TIMEOUTS} makes clients give up and retry, and {@code AGE} overwrites the same keys very often. */
 enum Limit {
     QUOTA,
     STATE_MEMORY,

@@ -9,7 +9,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** What the clients asked and were told, and what the run measured. Thread-safe. */
+/** The clients' requests and responses, and the run's measurements. Thread-safe. */
 final class Records {
     /** Consecutive keys that a request put or deleted. A deletion with an unknown outcome has the highest revision. */
     record Change(int first, int count, long revision) {}

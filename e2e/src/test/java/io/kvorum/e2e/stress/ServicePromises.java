@@ -17,7 +17,7 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** What clients rely on. A promise names no mechanism of the server, and has no exception for a seed. */
+/** The promises to clients. A promise names no mechanism of the server, and has no exception for a seed. */
 final class ServicePromises {
     /** On a busy machine, a member that sees 32 cores may get a fraction of one. Its writes then time out for minutes. */
     static final int OUTAGE_SECONDS_MAX = 300;

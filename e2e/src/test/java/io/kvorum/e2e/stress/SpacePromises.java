@@ -20,11 +20,11 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** What operators rely on. These promises compact and delete, so they are checked last. */
+/** The promises to operators. They compact and delete, so they are checked last. */
 final class SpacePromises {
     private SpacePromises() {}
 
-    /** What an idle member takes after a compaction. Its log has a bound of its own, and does not count. */
+    /** The resources that an idle member uses after a compaction. Its log has a bound of its own, and does not count. */
     record Costs(long puts, long diskBytes, long heapBytes, double threads, double files) {
         static Costs of(Run run) {
             TestMember member = run.members.present().get(0);

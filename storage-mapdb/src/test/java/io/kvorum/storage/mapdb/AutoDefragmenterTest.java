@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What deleted rows leave in the trees is counted, and is freed without an operator. */
+/** The waste of deleted rows is counted, and is freed without an operator. */
 @Tag("slow")
 final class AutoDefragmenterTest {
     private static final long MIB = 1 << 20;
@@ -142,7 +142,7 @@ final class AutoDefragmenterTest {
         try (SimulatedStore store = new SimulatedStore(files, directory, DISABLED)) {
             assertThat(store.storage.stats().inUse()).isEqualTo(aged);
             store.settle();
-            assertThat(store.storage.stats().inUse()).as("counted anew").isBetween(aged - 200, aged + 200);
+            assertThat(store.storage.stats().inUse()).as("counted again").isBetween(aged - 200, aged + 200);
         }
     }
 

@@ -177,6 +177,8 @@ final class LauncherTest {
         assertThat(launch(0, "-XX:-UseContainerSupport")).doesNotContain(half);
         Path unrelated = Files.writeString(directory.resolve("unrelated"), "-Dx=y");
         assertThat(launch(0, "@" + unrelated).contains(half)).isEqualTo(mayMiss);
+        Path flags = Files.writeString(directory.resolve("flags"), "MaxRAM=1g\n");
+        assertThat(launch(0, "-XX:Flags=" + flags)).contains("-XX:MaxHeapSize=" + (512 << 20));
         variables.put("JAVA_TOOL_OPTIONS", "-XX:MaxRAM=1g");
         assertThat(launch(0, "")).contains("-XX:MaxHeapSize=" + (512 << 20));
         Path file = Files.writeString(directory.resolve("options"), "-XX:MaxRAM=1g");

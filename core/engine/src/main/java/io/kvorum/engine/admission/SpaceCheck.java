@@ -186,6 +186,11 @@ public final class SpaceCheck {
         boolean writesKeys = kind == Operations.PUT || kind == Operations.TXN || kind == Operations.V2_KEY_WRITE;
         if (writesKeys || kind == Operations.LEASE_GRANT) {
             writes++;
+        } else if (kind == Operations.ALARM && memberAlarm() == 0) {
+            // After a disarming, the next write must not raise the alarm again for space that has just been freed.
+            if (isExceededBy(config.limits().requestBytesMax()) || lacksDiskSpace()) {
+                measure();
+            }
         }
     }
 

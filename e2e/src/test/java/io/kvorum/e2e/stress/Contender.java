@@ -8,6 +8,7 @@ import io.kvorum.api.v3lockpb.LockGrpc;
 import io.kvorum.api.v3lockpb.LockRequest;
 import io.kvorum.e2e.fixtures.GrpcClient;
 import java.time.Duration;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /** Takes a lock or wins an election. Its calls have short timeouts, and it repeats them with the same lease, as etcd's clients do. */
@@ -15,6 +16,7 @@ final class Contender implements Consumer<Client> {
     private final ClientKind kind;
     private long lease;
     private boolean hasWon;
+    private boolean hasTimedOut;
 
     Contender(ClientKind kind) {
         this.kind = kind;
@@ -41,8 +43,10 @@ final class Contender implements Consumer<Client> {
             client.pause(client.draw.longTail(5, 500));
             client.records.tenures.add(new Records.Tenure(name, lease, from, System.nanoTime()));
             hasWon = true;
+            // Timeouts alone would leave no holders to compare.
+            client.records.reached.addAll(hasTimedOut ? Set.of(Limit.TIMEOUTS) : Set.of());
         } else if (status.getCode() == Status.Code.DEADLINE_EXCEEDED) {
-            client.records.reached.add(Limit.TIMEOUTS);
+            hasTimedOut = true;
         } else {
             throw status.asRuntimeException();
         }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.fail;
 
 import io.kvorum.api.etcdserverpb.HashKVRequest;
 import io.kvorum.api.etcdserverpb.HashKVResponse;
+import io.kvorum.e2e.stress.Records.Setback;
 import io.kvorum.e2e.stress.Records.Tenure;
 import io.kvorum.testing.Await;
 import java.util.Comparator;
@@ -102,6 +103,7 @@ final class ServicePromises {
      * one after a timeout or an election. Only a deletion may be refused for a while, because it shares the queue of writes.
      */
     static void modestClientIsServed(Run run) {
+        run.note("longest setback: " + run.records.setbacks.stream().max(Comparator.comparingLong(Setback::seconds)));
         none(run.records.setbacks.stream(), setback -> {
             boolean refused = setback.status().toString().matches(".*(too many requests|RESOURCE_EXHAUSTED).*");
             return refused && !setback.call().equals(ModestClient.DELETION) || setback.seconds() > OUTAGE_SECONDS_MAX;

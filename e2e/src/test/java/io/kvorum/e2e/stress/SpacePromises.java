@@ -4,9 +4,11 @@ import static io.kvorum.e2e.stress.Conditions.MIB;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grpc.Status;
+import io.kvorum.api.etcdserverpb.AlarmMember;
 import io.kvorum.api.etcdserverpb.AlarmRequest;
 import io.kvorum.api.etcdserverpb.AlarmType;
 import io.kvorum.api.etcdserverpb.DefragmentRequest;
+import io.kvorum.api.etcdserverpb.PutRequest;
 import io.kvorum.api.etcdserverpb.StatusRequest;
 import io.kvorum.benchmarks.server.ProgramRun;
 import io.kvorum.e2e.fixtures.Requests;
@@ -115,21 +117,14 @@ final class SpacePromises {
             DefragmentRequest defragment = DefragmentRequest.getDefaultInstance();
             run.atEachMember(member ->
                     member.insist(connection -> connection.maintenance().defragment(defragment)));
-        }
-        run.atEachMember(member -> member.insist(connection -> {
-            // The member measures the freed space a little later, so an operator may have to disarm the alarm again.
-            var disarm = AlarmRequest.newBuilder()
-                    .setAction(AlarmRequest.AlarmAction.DEACTIVATE)
-                    .setAlarm(AlarmType.NOSPACE);
-            if (!run.conditions.settings().autoReclaim()) {
-                for (var alarm : connection.alarms()) {
-                    connection
-                            .maintenance()
-                            .alarm(disarm.setMemberID(alarm.getMemberID()).build());
-                }
+            for (AlarmMember alarm : run.operator.insist(Connection::alarms)) {
+                var disarm = AlarmRequest.newBuilder().setAction(AlarmRequest.AlarmAction.DEACTIVATE);
+                disarm.setMemberID(alarm.getMemberID()).setAlarm(AlarmType.NOSPACE);
+                run.operator.insist(connection -> connection.maintenance().alarm(disarm.build()));
             }
-            return connection.kv().put(Requests.put("resumed", "").build());
-        }));
+        }
+        PutRequest put = Requests.put("resumed", "").build();
+        run.atEachMember(member -> member.insist(connection -> connection.kv().put(put)));
     }
 
     /** With {@code --auto-reclaim}, no write is refused while the live data and the retained history take 55 % of the quota. */

@@ -175,10 +175,12 @@ final class LauncherTest {
         assertThat(launch(0, "-Xmx300m")).contains("-XX:MaxHeapSize=" + (300 << 20));
         assertThat(launch(0, "-XX:MaxRAM=1g")).contains("-XX:MaxHeapSize=" + (512 << 20));
         assertThat(launch(0, "-XX:-UseContainerSupport")).doesNotContain(half);
-        Path unrelated = Files.writeString(directory.resolve("unrelated"), "-Dx=y");
-        assertThat(launch(0, "@" + unrelated).contains(half)).isEqualTo(mayMiss);
+        Path ignore = Files.writeString(directory.resolve("ignore"), "-XX:-UseContainerSupport");
+        assertThat(launch(0, "@" + ignore)).doesNotContain(half);
         Path flags = Files.writeString(directory.resolve("flags"), "MaxRAM=1g\n");
         assertThat(launch(0, "-XX:Flags=" + flags)).contains("-XX:MaxHeapSize=" + (512 << 20));
+        variables.put("JAVA_TOOL_OPTIONS", "-Downer=ops@example.org");
+        assertThat(launch(0, "").contains(half)).isEqualTo(mayMiss);
         variables.put("JAVA_TOOL_OPTIONS", "-XX:MaxRAM=1g");
         assertThat(launch(0, "")).contains("-XX:MaxHeapSize=" + (512 << 20));
         Path file = Files.writeString(directory.resolve("options"), "-XX:MaxRAM=1g");

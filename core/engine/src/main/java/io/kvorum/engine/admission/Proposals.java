@@ -428,10 +428,9 @@ public final class Proposals implements Component {
             Long next = parked.poll();
             Pending<?, ?> pending = next == null ? null : table.peek(next);
             Optional<ErrorCode> timeoutError = pending == null ? Optional.empty() : pending.unpark();
-            if (timeoutError.isPresent() && isAwaited(pending.context())) {
+            if (timeoutError.isPresent() && !(pending.context() instanceof Abandonable write && !isAwaited(write))) {
                 hand(pending);
             } else {
-                // A client that has given up may have written again since.
                 timeoutError.ifPresent(error -> refuse(next, error.exception()));
             }
         }

@@ -50,6 +50,21 @@ final class AbandonedAcquisitionsTest {
         assertThat(queue(direct, "lock")).isEmpty();
     }
 
+    /** Reads overtake a put that the member has not committed yet, but writes wait behind it. */
+    @Test
+    void anInterruptedCallWhosePutIsBeingCommittedLeavesNoKey() {
+        CompletableFuture<Runnable> put = proxy.withholdNextWrite();
+        Waiter waiter = new Waiter();
+        Runnable commit = result(put);
+        proxy.beforeDeletions(() -> {
+            proxy.beforeDeletions(() -> {});
+            commit.run();
+        });
+
+        assertThat(waiter.interrupt()).isInstanceOf(InterruptedException.class).hasNoSuppressedExceptions();
+        assertThat(queue(direct, "lock")).isEmpty();
+    }
+
     @Test
     void anInterruptedCallWhosePutIsStillOnItsWaySaysThatTheKeyMayRemain() {
         CompletableFuture<Runnable> put = proxy.withholdNextWrite();

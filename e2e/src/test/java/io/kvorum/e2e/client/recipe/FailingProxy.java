@@ -30,6 +30,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** A gRPC proxy on the loopback address that can fail all calls with one of etcd's errors. */
@@ -43,6 +44,7 @@ final class FailingProxy implements AutoCloseable {
     private final Set<String> watchRequests = ConcurrentHashMap.newKeySet();
     private final AtomicInteger failures = new AtomicInteger();
     private final Queue<CompletableFuture<Runnable>> withheld = new ConcurrentLinkedQueue<>();
+    private volatile Runnable beforeDeletion = () -> {};
     private volatile Optional<Status> error = Optional.empty();
 
     FailingProxy(String endpoint) throws IOException {
@@ -85,6 +87,11 @@ final class FailingProxy implements AutoCloseable {
         CompletableFuture<Runnable> write = new CompletableFuture<>();
         withheld.add(write);
         return write;
+    }
+
+    /** Runs the action before it passes on each transaction with a deletion. */
+    void beforeDeletions(Runnable action) {
+        beforeDeletion = action;
     }
 
     /** Whether a watch request has contained this text. */
@@ -141,20 +148,23 @@ final class FailingProxy implements AutoCloseable {
             if (incoming.getMethodDescriptor().getFullMethodName().endsWith("/Watch")) {
                 watchRequests.add(new String(request.toByteArray(), StandardCharsets.ISO_8859_1));
             }
-            CompletableFuture<Runnable> write = puts(request) ? withheld.poll() : null;
+            CompletableFuture<Runnable> write = has(request, RequestOp::hasRequestPut) ? withheld.poll() : null;
             if (write != null) {
                 onCancel();
                 write.complete(() -> ClientCalls.blockingUnaryCall(
                         member, incoming.getMethodDescriptor(), CallOptions.DEFAULT, request));
             }
+            if (has(request, RequestOp::hasRequestDeleteRange)) {
+                beforeDeletion.run();
+            }
             unlessEnded(() -> outgoing.sendMessage(request));
         }
 
-        private boolean puts(Empty request) {
+        private boolean has(Empty request, Predicate<RequestOp> operation) {
             try {
                 return incoming.getMethodDescriptor().getFullMethodName().endsWith("/Txn")
                         && TxnRequest.parseFrom(request.toByteString()).getSuccessList().stream()
-                                .anyMatch(RequestOp::hasRequestPut);
+                                .anyMatch(operation);
             } catch (InvalidProtocolBufferException malformed) {
                 throw new AssertionError(malformed);
             }

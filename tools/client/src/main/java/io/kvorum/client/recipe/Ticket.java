@@ -205,15 +205,21 @@ final class Ticket {
     /** The deletion is conditional, because it may be applied after a later acquisition with the same lease. */
     private void deleteKey(EtcdClient limited) {
         if (createRevision == 0) {
-            adopt(limited.kv().range(readOwnKey().getRequestRange()));
+            // This deletes nothing. Unlike a read, it waits behind a put that the member has not committed yet.
+            TxnResponse response =
+                    limited.kv().txn(deletion().addFailure(readOwnKey()).build());
+            adopt(response.getResponses(0).getResponseRange());
         }
-        limited.kv()
-                .txn(TxnRequest.newBuilder()
-                        .addCompare(unchanged())
-                        .addSuccess(RequestOp.newBuilder()
-                                .setRequestDeleteRange(
-                                        DeleteRangeRequest.newBuilder().setKey(key)))
-                        .build());
+        if (createRevision != 0) {
+            limited.kv().txn(deletion().build());
+        }
+    }
+
+    private TxnRequest.Builder deletion() {
+        DeleteRangeRequest.Builder delete = DeleteRangeRequest.newBuilder().setKey(key);
+        return TxnRequest.newBuilder()
+                .addCompare(unchanged())
+                .addSuccess(RequestOp.newBuilder().setRequestDeleteRange(delete));
     }
 
     private LeaseLostException lost() {

@@ -159,7 +159,7 @@ public final class ConfigFile {
             long number = WHOLE_NUMBER.parse(InvisibleCharacters.trimmed(value.number()));
             if (number > 0 && number < PLAUSIBLE_NANOSECONDS) {
                 findings.warn(setting + " in " + name + " (line " + line + ") has no unit, so it means " + number
-                        + " nanoseconds; add a unit, as in " + number + "s or " + number + "ms");
+                        + " nanoseconds; add a unit, as in " + number + "s, " + number + "ms or " + number + "ns");
             }
             return number + "ns";
         } catch (IllegalArgumentException withUnit) {

@@ -19,7 +19,7 @@ final class AutoDefragmenter {
     private static final long WASTED_BYTES_MIN = 8L << 20;
 
     /** Twice the free space below which a member rejects writes. */
-    private static final long RESERVE_BYTES = 128L << 20;
+    static final long RESERVE_BYTES = 128L << 20;
 
     private final MapDbStorage storage;
     private final NodeRuntime runtime;

@@ -85,8 +85,11 @@ final class Rebuild implements Runnable {
         if (sharesValues && requested) {
             collector.defragment(this::requireWanted);
         }
-        reserve = requested || storage.space().bytes() < WRITABLE_BYTES ? 0 : WRITABLE_BYTES + WRITABLE_BYTES / 8;
-        storage.space().require(storage.usable().rebuiltBytes(sharesValues) + reserve);
+        long copied = storage.usable().rebuiltBytes(sharesValues);
+        if (!requested && storage.space().bytes() >= WRITABLE_BYTES) {
+            reserve = Math.min(AutoDefragmenter.RESERVE_BYTES, WRITABLE_BYTES + WRITABLE_BYTES / 8 + copied);
+        }
+        requireRoom(copied);
         try (MapDbSnapshot snapshot = storage.beginRebuild()) {
             List<Keyspace> keyspaces = storage.usable().keyspaces();
             next = sharesValues
@@ -113,10 +116,17 @@ final class Rebuild implements Runnable {
                 break;
             }
         }
+        requireRoom(0);
         // The last reader deletes the old files, which the writer must not wait for
         try (Reading old = storage.read()) {
             storage.finishRebuild(this, old, next);
         }
+    }
+
+    /** An open snapshot keeps the old files, so the copy's space does not return until its reader ends, or is cancelled for that space. */
+    private void requireRoom(long copied) throws IOException {
+        boolean pinned = !requested && storage.usable().hasSnapshots();
+        storage.space().require(copied + (pinned ? AutoDefragmenter.RESERVE_BYTES : reserve));
     }
 
     /** From now on the new store is the storage's: after a failure it may be the one that counts. */

@@ -192,6 +192,43 @@ final class AutoDefragmenterTest {
         }
     }
 
+    /** The snapshot would keep the old files, so the copy would only take the writers' space. */
+    @Test
+    void onATightDiskARebuildWaitsForTheEndOfABackup() {
+        try (SimulatedStore store = new SimulatedStore(files, directory)) {
+            churn(store, RecordedBatches.ROWS, ROWS_UNTIL_DUE);
+            store.flush();
+            files.setFreeBytes(100 * MIB);
+            List<StorageSnapshot> backup = new ArrayList<>();
+            files.duringRebuild = () -> backup.add(store.storage.snapshot());
+            store.simulation.runFor(Duration.ofMinutes(5));
+            assertThat(store.storage.stats().onDisk()).isGreaterThan(9 * MIB);
+            assertThat(files.rebuilds()).as("only the one before the backup").isOne();
+
+            files.duringRebuild = () -> {};
+            backup.get(0).close();
+            store.simulation.runFor(Duration.ofSeconds(70));
+            assertThat(store.storage.stats().onDisk()).isLessThan(MIB);
+            assertThat(rows(store)).isEqualTo(liveRows());
+        }
+    }
+
+    @Test
+    void aRebuildLeavesTheWritersAsMuchSpaceAsItsCopyTakes() {
+        try (SimulatedStore store = new SimulatedStore(files, directory)) {
+            churn(store, RecordedBatches.ROWS, ROWS_UNTIL_DUE);
+            store.flush();
+            long copied = ((MapDbStorage) store.storage).usable().rebuiltBytes(true);
+            files.setFreeBytes(80 * MIB + 2 * copied - 1);
+            store.simulation.runFor(Duration.ofMinutes(5));
+            assertThat(files.rebuilds()).isZero();
+
+            files.setFreeBytes(90 * MIB);
+            store.simulation.runFor(Duration.ofSeconds(70));
+            assertThat(store.storage.stats().onDisk()).isLessThan(MIB);
+        }
+    }
+
     @Test
     void failuresAreRetriedLessAndLessOften() {
         try (SimulatedStore store = new SimulatedStore(files, directory)) {

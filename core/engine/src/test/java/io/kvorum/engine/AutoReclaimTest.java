@@ -230,6 +230,21 @@ final class AutoReclaimTest {
     }
 
     @Test
+    void aFullMemberListsItsAlarmBeforeItHasRejectedAWrite() {
+        start(
+                3,
+                config -> reclaiming(config.member().id().value() == 1 ? QUOTA : 4 * QUOTA, Long.MAX_VALUE, RETENTION)
+                        .apply(config));
+        KeyCalls roomy = new KeyCalls(world, 2);
+        for (long bytes = 0; bytes <= QUOTA; bytes += VALUE.length()) {
+            roomy.put("k" + bytes, VALUE);
+        }
+        world.run(Duration.ofSeconds(10));
+
+        assertThat(alarms()).containsExactly(alarm(1, AlarmType.NOSPACE));
+    }
+
+    @Test
     void aRequestThatIsLargerThanTheQuotaLeavesNoAlarm() {
         start(1, reclaiming(32 << 10, Long.MAX_VALUE, RETENTION));
         assertThatThrownBy(() -> keys.put("k", VALUE.repeat(4))).hasMessageContaining("database space exceeded");

@@ -168,7 +168,8 @@ public final class SpaceCheck {
 
     /** With {@code --auto-reclaim}, members with more room disarm this one's alarm, so it lists that while it is full. Any thread. */
     public List<AlarmMember> withAlarm(List<AlarmMember> alarms) {
-        boolean full = refusedCost > 0 && config.compaction().reclaimRetention().isPresent();
+        boolean full = (refusedCost > 0 || isExceededBy(1))
+                && config.compaction().reclaimRetention().isPresent();
         return full
                 ? Stream.concat(alarms.stream(), Stream.of(alarm)).distinct().toList()
                 : alarms;

@@ -140,7 +140,6 @@ final class SpacePromises {
                 Status status = run.operator.attempt(
                         () -> run.operator.put(key, 1, Data.WRITTEN::key, number -> Data.noise(number, bytes), 0));
                 assertThat(status.toString()).as("put %d of %d", i + 1, count).doesNotContain("space exceeded");
-                Await.pause(Duration.ofSeconds(4).dividedBy(count));
             }
             // Applications compact too, so the deletion may be all the history that there is.
             run.compact();

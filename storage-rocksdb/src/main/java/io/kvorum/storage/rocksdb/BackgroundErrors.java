@@ -8,9 +8,6 @@ import java.time.Duration;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
-import org.rocksdb.Status;
-import org.rocksdb.WriteBatch;
-import org.rocksdb.WriteOptions;
 
 /**
  * Checks every second whether a background flush or compaction has failed, which an idle member would not notice
@@ -64,16 +61,13 @@ final class BackgroundErrors {
         start();
     }
 
-    /** The count does not give the cause, but RocksDB rejects even an empty batch with the error that has stopped it. */
+    /** The count does not give the cause. */
     private static boolean hasFailedPermanently(Store store) {
-        try (WriteOptions options = new WriteOptions().setDisableWAL(true).setNoSlowdown(true);
-                WriteBatch empty = new WriteBatch()) {
-            store.database().write(options, empty);
+        try {
+            store.requireWritable();
             return false;
         } catch (RocksDBException failed) {
-            Status status = failed.getStatus();
-            boolean stalled = status != null && status.getCode() == Status.Code.Incomplete;
-            return !stalled && !SpaceWait.isLackOfSpace(failed);
+            return !SpaceWait.isLackOfSpace(failed);
         }
     }
 

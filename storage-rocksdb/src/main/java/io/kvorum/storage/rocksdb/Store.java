@@ -28,6 +28,7 @@ import org.rocksdb.Options;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
+import org.rocksdb.Status;
 import org.rocksdb.WriteOptions;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -235,6 +236,25 @@ final class Store {
         if (Volume.local().usableBytes(directory) < needed) {
             throw new StorageFullException(
                     "not enough disk space in " + directory + ": " + needed + " bytes are needed", null);
+        }
+        // Until it has resumed, RocksDB drops one requested flush per second, and it resumes only when none is left.
+        try {
+            requireWritable();
+        } catch (RocksDBException stopped) {
+            throw health.fail("cannot flush rows to " + directory, stopped);
+        }
+    }
+
+    /** RocksDB rejects even an empty batch with the error that has stopped it. A stall without an error does not count. */
+    void requireWritable() throws RocksDBException {
+        try (WriteOptions probe = new WriteOptions().setDisableWAL(true).setNoSlowdown(true);
+                org.rocksdb.WriteBatch empty = new org.rocksdb.WriteBatch()) {
+            database.write(probe, empty);
+        } catch (RocksDBException failed) {
+            Status status = failed.getStatus();
+            if (status == null || status.getCode() != Status.Code.Incomplete || SpaceWait.isLackOfSpace(failed)) {
+                throw failed;
+            }
         }
     }
 

@@ -51,6 +51,8 @@ final class Merge implements Runnable {
             try {
                 requireNotCancelled();
                 store.health().requireDirectoryInPlace();
+                // A manual compaction requests a flush first.
+                store.requireWritable();
                 store.database().compactRange(column.handle(), null, null, options);
             } catch (RocksDBException failed) {
                 requireNotCancelled();

@@ -64,7 +64,7 @@ record RocksDbImages(
                 throw failed;
             }
         } catch (IOException | RocksDBException failed) {
-            // If the store itself has failed, its next write reports that
+            // A failed checkpoint alone does not mark the store as failed
             throw new StorageException("cannot create a RocksDB checkpoint: " + failed.getMessage(), failed);
         }
     }

@@ -237,7 +237,6 @@ final class Store {
             throw new StorageFullException(
                     "not enough disk space in " + directory + ": " + needed + " bytes are needed", null);
         }
-        // Until it has resumed, RocksDB drops one requested flush per second, and it resumes only when none is left.
         try {
             requireWritable();
         } catch (RocksDBException stopped) {
@@ -245,7 +244,10 @@ final class Store {
         }
     }
 
-    /** RocksDB rejects even an empty batch with the error that has stopped it. A stall without an error does not count. */
+    /**
+     * Throws the error that has stopped RocksDB, which rejects even an empty batch with it. A stall without an error does not count.
+     * Call this before requesting a flush: a stopped RocksDB drops one request per second, and resumes only when none is left.
+     */
     void requireWritable() throws RocksDBException {
         try (WriteOptions probe = new WriteOptions().setDisableWAL(true).setNoSlowdown(true);
                 org.rocksdb.WriteBatch empty = new org.rocksdb.WriteBatch()) {

@@ -22,13 +22,39 @@ import org.rocksdb.RocksDBException;
 
 @Tag("slow")
 @EnabledOnOs(OS.LINUX)
+@Timeout(value = 180, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 final class FullDiskTest {
     private static final int ROWS = 3_000;
 
-    /** RocksDB queues a requested flush despite its error only if the active write buffers are empty. */
+    private interface Recovery {
+        void run(StorageBackend storage, Path otherProgram) throws Exception;
+    }
+
     @Test
-    @Timeout(value = 180, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void aFlushThatIsRetriedWhileRocksDbIsStoppedDoesNotKeepItFromResuming(@TempDir Path disk) throws Exception {
+        afterAFailedFlush(disk, (storage, otherProgram) -> {
+            CompletionStage<Void> flushed = storage.flush();
+            Files.delete(otherProgram);
+
+            Await.result(flushed);
+        });
+    }
+
+    @Test
+    void aDefragmentationThatIsRetriedWhileRocksDbIsStoppedDoesNotKeepItFromResuming(@TempDir Path disk)
+            throws Exception {
+        afterAFailedFlush(disk, (storage, otherProgram) -> {
+            Files.delete(otherProgram);
+
+            Await.until(
+                    () -> Await.result(storage.defragment().handle((done, failure) -> failure == null)),
+                    60,
+                    "a successful defragmentation");
+        });
+    }
+
+    /** RocksDB queues a requested flush despite its error only if the active write buffers are empty. */
+    private static void afterAFailedFlush(Path disk, Recovery recovery) throws Exception {
         assumeTrue(
                 succeeds("mount", "-t", "tmpfs", "-o", "size=32m", "tmpfs", disk.toString()),
                 "may not mount a small file system here");
@@ -44,10 +70,8 @@ final class FullDiskTest {
             SampleStorage.name(storage, "starts the flush");
             Await.until(() -> hasBackgroundError((RocksDbStorage) storage), 60, "a failed flush");
 
-            CompletionStage<Void> flushed = storage.flush();
-            Files.delete(otherProgram);
+            recovery.run(storage, otherProgram);
 
-            Await.result(flushed);
             assertThat(storage.get(SampleStorage.ROWS, SampleStorage.key(0))).isEqualTo(SampleStorage.value(0));
         } finally {
             assertThat(succeeds("umount", "--lazy", disk.toString())).isTrue();

@@ -1,8 +1,10 @@
 package io.kvorum.storage.rocksdb;
 
 import java.nio.charset.StandardCharsets;
-import java.util.HashMap;
+import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.rocksdb.LiveFileMetaData;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
@@ -14,13 +16,10 @@ final class StoreSizes {
     /** The cached result; all files are scanned again only when their total size has changed. */
     private volatile Counted counted = new Counted(0, 0);
 
-    private record Counted(long files, long inUse) {}
+    /** The last sequence number that was written while a snapshot was open. */
+    private volatile long snapshotEnd;
 
-    private static final class Content {
-        private long bytes;
-        private long rows;
-        private long deletions;
-    }
+    private record Counted(long files, long inUse) {}
 
     StoreSizes(RocksDB database) {
         this.database = database;
@@ -38,7 +37,11 @@ final class StoreSizes {
 
     /** Estimated bytes that readers keep: obsolete files, and, while a snapshot is open, the deleted rows in the others. */
     long pinned() {
-        return Math.max(0, all() - (property("rocksdb.num-snapshots") > 0 ? inUse() : live()));
+        return Math.max(0, all() - (hasSnapshots() ? inUse() : live()));
+    }
+
+    private boolean hasSnapshots() {
+        return property("rocksdb.num-snapshots") > 0;
     }
 
     /** Bytes of the memtables; slightly more than zero even if they are empty. */
@@ -57,21 +60,53 @@ final class StoreSizes {
         return last.inUse;
     }
 
+    /** Call before a snapshot is released. */
+    void noteSnapshotEnd() {
+        snapshotEnd = database.getLatestSequenceNumber();
+    }
+
     private long count() {
-        Map<String, Content> columns = new HashMap<>();
-        for (LiveFileMetaData file : database.getLiveFilesMetaData()) {
-            Content content = columns.computeIfAbsent(
-                    new String(file.columnFamilyName(), StandardCharsets.US_ASCII), name -> new Content());
-            content.bytes += file.size();
-            content.deletions += file.numDeletions();
-            content.rows += file.numEntries() - file.numDeletions();
-        }
+        long keptUpTo = hasSnapshots() ? Long.MAX_VALUE : snapshotEnd;
+        Map<String, List<LiveFileMetaData>> columns = database.getLiveFilesMetaData().stream()
+                .collect(Collectors.groupingBy(file -> new String(file.columnFamilyName(), StandardCharsets.US_ASCII)));
         long inUse = 0;
-        for (Content content : columns.values()) {
-            double liveShare = (double) Math.max(0, content.rows - content.deletions) / Math.max(1, content.rows);
-            inUse += (long) (content.bytes * liveShare);
+        for (List<LiveFileMetaData> files : columns.values()) {
+            long bytes = 0;
+            long rows = 0;
+            long deleted = 0;
+            for (LiveFileMetaData file : files) {
+                bytes += file.size();
+                rows += rowsIn(file);
+                deleted += rowsDeletedBy(file, files, keptUpTo);
+            }
+            inUse += (long) ((double) bytes * Math.max(0, rows - deleted) / Math.max(1, rows));
         }
         return inUse;
+    }
+
+    /**
+     * A row that is deleted before its first flush leaves only a tombstone, which deletes nothing. So tombstones count only up to the
+     * number of rows that they can cover: those in older files of the same key range, and in their own file if a snapshot has kept them.
+     */
+    private static long rowsDeletedBy(LiveFileMetaData file, List<LiveFileMetaData> column, long keptUpTo) {
+        // Sequence number 0 marks a compaction into the last level, where only a snapshot keeps tombstones.
+        long covered = file.largestSeqno() <= keptUpTo || file.smallestSeqno() == 0 ? rowsIn(file) : 0;
+        for (int i = 0; i < column.size() && covered < file.numDeletions(); i++) {
+            LiveFileMetaData other = column.get(i);
+            if (other.smallestSeqno() < file.largestSeqno() && overlap(file, other) && !other.equals(file)) {
+                covered += rowsIn(other);
+            }
+        }
+        return Math.min(file.numDeletions(), covered);
+    }
+
+    private static long rowsIn(LiveFileMetaData file) {
+        return file.numEntries() - file.numDeletions();
+    }
+
+    private static boolean overlap(LiveFileMetaData one, LiveFileMetaData other) {
+        return Arrays.compareUnsigned(one.smallestKey(), other.largestKey()) <= 0
+                && Arrays.compareUnsigned(other.smallestKey(), one.largestKey()) <= 0;
     }
 
     private long property(String name) {

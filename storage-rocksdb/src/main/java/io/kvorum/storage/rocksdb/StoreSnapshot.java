@@ -80,6 +80,7 @@ final class StoreSnapshot implements StorageSnapshot, StoreUser {
         try {
             freed = true;
             reading.close();
+            store.sizes().noteSnapshotEnd();
             database.releaseSnapshot(snapshot);
         } finally {
             reads.writeLock().unlock();

@@ -89,7 +89,7 @@ public final class Main {
     /** Runs the process to its end, or to the point where only a signal ends it; gives the exit code (C84). */
     private static int run(String[] arguments, Map<String, String> environment) {
         try {
-            applyDefaultLogging(arguments, environment);
+            ProcessLogging.apply("info", Map.of(), requestsJson(arguments, environment), "default");
             warnOfInvalidUtf8(arguments, environment);
             warnOfRejectedCache();
             if (arguments.length > 0 && arguments[0].equals(RestoreCommand.NAME)) {
@@ -103,13 +103,12 @@ public final class Main {
             }
             boolean awaitsFounders = arguments.length > 0 && arguments[0].equals(FounderBarrier.COMMAND);
             String[] flags = awaitsFounders ? Arrays.copyOfRange(arguments, 1, arguments.length) : arguments;
-            if (!awaitsFounders) {
-                ProcessLogging.holdUntilApplied();
-            }
-            Request request = new ConfigurationSources(flags, environment)
+            ConfigurationSources sources = new ConfigurationSources(flags, environment)
                     .with(BuildDefaults.installed())
-                    .with(ImageDirectories.forMember(environment))
-                    .read(InstalledPlugins::registry);
+                    .with(ImageDirectories.forMember(environment));
+            Request request = awaitsFounders
+                    ? sources.read(InstalledPlugins::registry)
+                    : LoadingLog.read(sources, requestsJson(arguments, environment));
             if (request instanceof Request.Start start) {
                 if (awaitsFounders) {
                     FounderBarrier.await(start.configuration());
@@ -124,8 +123,6 @@ public final class Main {
             }
             return 0;
         } catch (ConfigurationException wrong) {
-            // A plug-in's messages may explain why it did not load.
-            applyDefaultLogging(arguments, environment);
             return report(wrong);
         } catch (RemovedMemberException removed) {
             return 0;
@@ -136,10 +133,6 @@ public final class Main {
             logger().debug("details", failure);
             return 1;
         }
-    }
-
-    private static void applyDefaultLogging(String[] arguments, Map<String, String> environment) {
-        ProcessLogging.apply("info", Map.of(), requestsJson(arguments, environment), "default");
     }
 
     /** Not an error, because a data directory may already exist under the altered name. The values may be secrets, and are not logged. */

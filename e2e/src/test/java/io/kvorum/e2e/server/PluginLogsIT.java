@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
-/** Plug-ins are loaded before the log settings are known. */
+/** Plug-ins are loaded before the settings are validated. */
 final class PluginLogsIT {
     @TempDir
     private Path directory;
@@ -69,6 +69,51 @@ final class PluginLogsIT {
                 ServerProcess.in(directory).run(List.of("--plugin-dir=" + directory, "--storage=none"))) {
             assertThat(refused.exitStatus()).isNotZero();
             assertThat(refused.log()).containsOnlyOnce("a notice to show");
+        }
+    }
+
+    @Test
+    void aRefusalReachesStandardErrorWhateverTheLogSettings() {
+        List<String> flags = List.of("--log-outputs=" + directory.resolve("kvorum.log"), "--storage=none");
+        try (ServerProcess refused = ServerProcess.in(directory).run(flags)) {
+            assertThat(refused.exitStatus()).isNotZero();
+            assertThat(refused.log()).contains("failed to verify flags");
+        }
+    }
+
+    @Test
+    void printingTheSettingsCreatesNoLogFile() {
+        Path file = directory.resolve("kvorum.log");
+        try (ServerProcess print =
+                ServerProcess.in(directory).run(List.of("--log-outputs=" + file, "--print-config"))) {
+            assertThat(print.exitStatus()).isZero();
+        }
+        assertThat(file).doesNotExist();
+    }
+
+    @Test
+    void aPluginThatEndsTheProcessWhileItLoadsHasLoggedItsReason() {
+        PluginJar.write(directory.resolve("exiting.jar"), Exiting.class);
+        try (ServerProcess ended = ServerProcess.in(directory).run(List.of("--plugin-dir=" + directory))) {
+            assertThat(ended.exitStatus()).isEqualTo(3);
+            assertThat(ended.log()).contains("the licence has expired");
+        }
+    }
+
+    public static final class Exiting implements KvorumPlugin {
+        public Exiting() {
+            LoggerFactory.getLogger(Exiting.class).info("the licence has expired");
+            Runtime.getRuntime().exit(3);
+        }
+
+        @Override
+        public String name() {
+            return "exiting";
+        }
+
+        @Override
+        public int spiVersion() {
+            return SpiVersion.CURRENT;
         }
     }
 

@@ -20,13 +20,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 
 /**
  * Reads settings from the {@link BuildDefaults}, from a file, from variables and from the command line; what comes later in this list wins.
  *
  * <p>Which plug-ins there are decides which settings there are, and a setting says where plug-ins are: so the sources are
- * looked at twice, the first time for {@code --plugin-dir} alone.
+ * looked at twice, the first time for {@code --plugin-dir} and the log settings.
  */
 public final class ConfigurationSources {
     private final String[] arguments;
@@ -95,6 +96,12 @@ public final class ConfigurationSources {
      * @throws ConfigurationException with all that is wrong
      */
     public Request read(Function<Optional<Path>, PluginRegistry> plugins) {
+        return read((action, given) -> {}, plugins);
+    }
+
+    /** Like {@link #read(Function)}. {@code beforePlugins} gets the server's own settings, which are not validated yet. */
+    public Request read(
+            BiConsumer<Action, Map<String, Given>> beforePlugins, Function<Optional<Path>, PluginRegistry> plugins) {
         Findings findings = new Findings();
         SettingCatalog ownSettings = new SettingCatalog(table, PluginRegistry.of(List.of()));
         CommandLine preview = CommandLine.parse(arguments, ownSettings, new Findings());
@@ -106,6 +113,7 @@ public final class ConfigurationSources {
                 .map(InvisibleCharacters::trimmed)
                 .map(name -> ConfigFile.read(name, findings));
         Map<String, Given> previewed = merge(preview, file, ownSettings, new Findings());
+        beforePlugins.accept(preview.action(), previewed);
         Optional<PluginRegistry> found = findPlugins(previewed.get(PartSettings.PLUGIN_DIR.name()), plugins, findings);
         if (found.isEmpty()) {
             // Settings that are unknown here may be those of the plug-ins that are missing.

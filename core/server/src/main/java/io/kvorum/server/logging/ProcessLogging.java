@@ -49,11 +49,9 @@ public final class ProcessLogging {
         }
     }
 
-    /** Leaves it to the next {@link #apply} whether and where the messages below WARN are logged. */
-    public static void holdUntilApplied() {
-        if (HAS_LOGBACK_AND_BRIDGE) {
-            HeldMessages.hold();
-        }
+    /** Whether {@link #apply} has an effect. */
+    public static boolean isConfigurable() {
+        return HAS_LOGBACK_AND_BRIDGE;
     }
 
     private static boolean has(String className) {

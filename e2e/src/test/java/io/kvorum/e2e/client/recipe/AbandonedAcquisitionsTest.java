@@ -94,6 +94,16 @@ final class AbandonedAcquisitionsTest {
         }
     }
 
+    @Test
+    void aFreeLockTakesTwoRequestsDespiteThePrecautions() throws InterruptedException {
+        try (Ownership held = lock.lock(lease)) {
+            assertThat(proxy.transactions()).isEqualTo(2);
+            assertThat(queue(direct, "lock"))
+                    .singleElement()
+                    .matches(key -> key.createRevision() == held.fencingToken());
+        }
+    }
+
     private final class Waiter {
         private final CompletableFuture<Ownership> outcome = new CompletableFuture<>();
         private final Thread thread = new Thread(() -> {

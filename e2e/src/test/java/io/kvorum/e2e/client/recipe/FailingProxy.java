@@ -43,6 +43,7 @@ final class FailingProxy implements AutoCloseable {
     private final Set<Relay> open = ConcurrentHashMap.newKeySet();
     private final Set<String> watchRequests = ConcurrentHashMap.newKeySet();
     private final AtomicInteger failures = new AtomicInteger();
+    private final AtomicInteger transactions = new AtomicInteger();
     private final Queue<CompletableFuture<Runnable>> withheld = new ConcurrentLinkedQueue<>();
     private volatile Runnable beforeDeletion = () -> {};
     private volatile Optional<Status> error = Optional.empty();
@@ -104,6 +105,10 @@ final class FailingProxy implements AutoCloseable {
         return failures.get();
     }
 
+    int transactions() {
+        return transactions.get();
+    }
+
     @Override
     public void close() {
         server.shutdownNow();
@@ -147,6 +152,9 @@ final class FailingProxy implements AutoCloseable {
         public void onMessage(Empty request) {
             if (incoming.getMethodDescriptor().getFullMethodName().endsWith("/Watch")) {
                 watchRequests.add(new String(request.toByteArray(), StandardCharsets.ISO_8859_1));
+            }
+            if (incoming.getMethodDescriptor().getFullMethodName().endsWith("/Txn")) {
+                transactions.incrementAndGet();
             }
             CompletableFuture<Runnable> write = has(request, RequestOp::hasRequestPut) ? withheld.poll() : null;
             if (write != null) {

@@ -156,9 +156,9 @@ final class Contender {
                     ? new Ticket(queue, client.keep(queue.ttl()), true)
                     : new Ticket(queue, callersLease, false);
         }
-        ticket.enter();
+        Optional<Ticket.Position> entered = ticket.enter();
         admitted = true;
-        Ticket.Position position = ticket.position();
+        Ticket.Position position = entered.orElseGet(ticket::position);
         List<KeyValue> blockers = queue.admission().blockers(position.ahead());
         if (blockers.isEmpty()) {
             return new Acquired(Ownership.start(ticket, position.own(), background));

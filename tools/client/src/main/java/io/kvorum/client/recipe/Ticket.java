@@ -18,6 +18,7 @@ import io.kvorum.client.KeptLease;
 import io.kvorum.client.error.EtcdException;
 import io.kvorum.client.error.LeaseLostException;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 
 /** One contender's key in a {@link WaitQueue}. */
@@ -75,38 +76,45 @@ final class Ticket {
                 .build();
     }
 
-    /** Creates the key, unless this ticket has done so. If a response is lost, the next call finds the key and keeps its place. */
-    void enter() {
+    /**
+     * Creates the key, unless this ticket has done so. If a response is lost, the next call finds the key and keeps its place.
+     *
+     * @return the position, if the same request has read it
+     */
+    Optional<Position> enter() {
         if (createRevision != 0) {
-            return;
+            return Optional.empty();
         }
         // After a lost response, an older key of this lease could not be told from this ticket's.
         if (!ownsLease && unanswered == 0 && confirm().isEmpty()) {
             throw usedByAnother();
         }
-        TxnRequest request = TxnRequest.newBuilder()
+        PutRequest.Builder put = PutRequest.newBuilder().setKey(key).setValue(queue.value());
+        TxnRequest.Builder request = TxnRequest.newBuilder()
                 .addCompare(unchanged())
-                .addSuccess(RequestOp.newBuilder()
-                        .setRequestPut(PutRequest.newBuilder()
-                                .setKey(key)
-                                .setValue(queue.value())
-                                .setLease(lease.id())))
-                .addFailure(readOwnKey())
-                .build();
+                .addSuccess(RequestOp.newBuilder().setRequestPut(put.setLease(lease.id())))
+                .addFailure(readOwnKey());
+        if (!ownsLease) {
+            // This saves the round trip that the check above costs. Before the put, all contenders are ahead.
+            request.addSuccess(0, RequestOp.newBuilder().setRequestRange(queue.lastContenders()))
+                    .addSuccess(readOwnKey());
+        }
         TxnResponse response;
         try {
-            response = client.kv().txn(request);
+            response = client.kv().txn(request.build());
         } catch (EtcdException failure) {
             unanswered += failure.retry() == Retry.UNKNOWN_OUTCOME ? 1 : 0;
             throw failure.is(ErrorCode.LEASE_NOT_FOUND) ? lost() : failure;
         }
         if (response.getSucceeded()) {
             createRevision = response.getHeader().getRevision();
-        } else if (ownsLease || unanswered > 0) {
-            adopt(response.getResponses(0).getResponseRange());
-        } else {
+            return ownsLease ? Optional.empty() : Optional.of(positionIn(response));
+        }
+        if (!ownsLease && unanswered == 0) {
             throw usedByAnother();
         }
+        adopt(response.getResponses(0).getResponseRange());
+        return Optional.empty();
     }
 
     /** Takes the key, if the read has found it, as the result of one unanswered put. */
@@ -133,21 +141,25 @@ final class Ticket {
      * @throws LeaseLostException if the key is gone or the lease may have expired
      */
     Position position() {
-        TxnResponse response = client.kv()
+        return positionIn(client.kv()
                 .txn(TxnRequest.newBuilder()
                         .addCompare(unchanged())
-                        .addSuccess(readOwnKey())
                         .addSuccess(RequestOp.newBuilder()
                                 .setRequestRange(queue.lastContenders().setMaxCreateRevision(createRevision - 1)))
-                        .build());
+                        .addSuccess(readOwnKey())
+                        .build()));
+    }
+
+    /** The first response has the contenders ahead, and the last one this ticket's key. */
+    private Position positionIn(TxnResponse response) {
         if (!response.getSucceeded() || !lease.alive()) {
             throw lost();
         }
         return new Position(
-                response.getResponses(0).getResponseRange().toBuilder()
+                response.getResponses(response.getResponsesCount() - 1).getResponseRange().toBuilder()
                         .setHeader(response.getHeader())
                         .build(),
-                response.getResponses(1).getResponseRange().getKvsList());
+                response.getResponses(0).getResponseRange().getKvsList());
     }
 
     /** Returns a current revision at which the key exists; empty if it is gone. */

@@ -16,13 +16,14 @@ final class StoreSizes {
     /** The cached result; all files are scanned again only when their total size has changed. */
     private volatile Counted counted = new Counted(0, 0);
 
-    /** The last sequence number that was written while a snapshot was open. */
+    /** The last sequence number that may have been written while a snapshot was open, also before a restart. */
     private volatile long snapshotEnd;
 
     private record Counted(long files, long inUse) {}
 
     StoreSizes(RocksDB database) {
         this.database = database;
+        this.snapshotEnd = database.getLatestSequenceNumber();
     }
 
     /** Bytes of all SST files, including obsolete ones that cursors still pin. */
@@ -89,8 +90,7 @@ final class StoreSizes {
      * number of rows that they can cover: those in older files of the same key range, and in their own file if a snapshot has kept them.
      */
     private static long rowsDeletedBy(LiveFileMetaData file, List<LiveFileMetaData> column, long keptUpTo) {
-        // Sequence number 0 marks a compaction into the last level, where only a snapshot keeps tombstones.
-        long covered = file.largestSeqno() <= keptUpTo || file.smallestSeqno() == 0 ? rowsIn(file) : 0;
+        long covered = file.largestSeqno() <= keptUpTo ? rowsIn(file) : 0;
         for (int i = 0; i < column.size() && covered < file.numDeletions(); i++) {
             LiveFileMetaData other = column.get(i);
             if (other.smallestSeqno() < file.largestSeqno() && overlap(file, other) && !other.equals(file)) {

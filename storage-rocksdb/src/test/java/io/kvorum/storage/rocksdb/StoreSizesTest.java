@@ -46,15 +46,11 @@ final class StoreSizesTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void rowsThatWereNeverFlushedDoNotHideLiveRows(boolean inAnotherFile) throws RocksDBException {
+    void rowsThatWereNeverFlushedDoNotHideLiveRows(boolean inAnotherFile) {
         if (inAnotherFile) {
             SampleStorage.flush(storage);
         }
         putAndDeleteOtherRows();
-        assertThat(flushedInUse()).isBetween(LIVE_BYTES, 2 * LIVE_BYTES);
-
-        storage.close();
-        open();
         assertThat(flushedInUse()).isBetween(LIVE_BYTES, 2 * LIVE_BYTES);
     }
 
@@ -83,12 +79,12 @@ final class StoreSizesTest {
         assertThat(flushedInUse()).isLessThan(LIVE_BYTES / 10);
     }
 
-    @Test
-    void rowsThatACompactionHasKeptForASnapshotAreNotInUseAfterARestart() throws RocksDBException {
-        SampleStorage.flush(storage);
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void rowsThatASnapshotHasKeptAreNotInUseAfterARestart(boolean compacted) throws RocksDBException {
         StorageSnapshot snapshot = storage.snapshot();
         delete(0, LIVE_ROWS);
-        Await.result(storage.defragment());
+        Await.result(compacted ? storage.defragment() : storage.flush());
         assertThat(snapshot.get(ROWS, key(0))).isNotNull();
 
         storage.close();

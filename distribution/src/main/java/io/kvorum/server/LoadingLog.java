@@ -7,7 +7,6 @@ import io.kvorum.server.config.source.CommandLine.Action;
 import io.kvorum.server.config.source.Given;
 import io.kvorum.server.logging.ProcessLogging;
 import io.kvorum.server.plugin.InstalledPlugins;
-import io.kvorum.spi.ComponentException;
 import io.kvorum.spi.config.ConfigKey;
 import java.util.Map;
 
@@ -15,7 +14,7 @@ import java.util.Map;
 final class LoadingLog {
     private LoadingLog() {}
 
-    /** Reads the settings. After a failure the log is standard error again, so that the operator sees the cause. */
+    /** Reads the settings. A failure restores the default logging, which prints the held messages, because they may explain it. */
     static Request read(ConfigurationSources sources, boolean json) {
         if (!ProcessLogging.isConfigurable()) {
             return sources.read(InstalledPlugins::registry);
@@ -29,14 +28,19 @@ final class LoadingLog {
     }
 
     private static void apply(Action action, Map<String, Given> given) {
+        // Opening a file or a pipe now would affect a start that is then refused.
+        if (action == Action.HELP || !value(LogSettings.LOG_OUTPUTS, given).matches("default|stderr|systemd/journal")) {
+            ProcessLogging.holdUntilApplied();
+            return;
+        }
         try {
             ProcessLogging.apply(
-                    action == Action.HELP ? "warn" : value(LogSettings.LOG_LEVEL, given),
+                    value(LogSettings.LOG_LEVEL, given),
                     LogSettings.overrides(value(LogSettings.LOG_LEVEL_OVERRIDES, given)),
                     value(LogSettings.LOG_FORMAT, given).equals("json"),
-                    action == Action.START ? value(LogSettings.LOG_OUTPUTS, given) : "default");
-        } catch (IllegalArgumentException | ComponentException invalid) {
-            // The invalid setting is reported later.
+                    "default");
+        } catch (IllegalArgumentException invalid) {
+            // It is reported with the other invalid settings.
         }
     }
 

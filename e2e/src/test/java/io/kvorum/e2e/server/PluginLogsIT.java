@@ -73,22 +73,27 @@ final class PluginLogsIT {
     }
 
     @Test
-    void aRefusalReachesStandardErrorWhateverTheLogSettings() {
-        List<String> flags = List.of("--log-outputs=" + directory.resolve("kvorum.log"), "--storage=none");
+    void aStartThatIsRefusedLogsToStandardErrorAndCreatesNoLogFile() {
+        Path file = directory.resolve("kvorum.log");
+        List<String> flags = List.of("--plugin-dir=" + directory, "--log-outputs=" + file, "--storage=none");
         try (ServerProcess refused = ServerProcess.in(directory).run(flags)) {
             assertThat(refused.exitStatus()).isNotZero();
-            assertThat(refused.log()).contains("failed to verify flags");
+            assertThat(refused.log()).contains("a notice to show", "a warning of a plug-in", "failed to verify flags");
         }
+        assertThat(file).doesNotExist();
     }
 
     @Test
-    void printingTheSettingsCreatesNoLogFile() {
-        Path file = directory.resolve("kvorum.log");
-        try (ServerProcess print =
-                ServerProcess.in(directory).run(List.of("--log-outputs=" + file, "--print-config"))) {
+    void theLevelsApplyOnStandardErrorToo() {
+        List<String> flags = List.of(
+                "--plugin-dir=" + directory,
+                "--log-level=error",
+                "--log-level-overrides=com.example.shown=info",
+                "--print-config");
+        try (ServerProcess print = ServerProcess.in(directory).run(flags)) {
             assertThat(print.exitStatus()).isZero();
+            assertThat(print.log()).containsOnlyOnce("a notice to show").doesNotContain("a notice to hide");
         }
-        assertThat(file).doesNotExist();
     }
 
     @Test

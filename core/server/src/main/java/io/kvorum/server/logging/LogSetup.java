@@ -48,6 +48,7 @@ public final class LogSetup {
                     appender(context, stream, json ? new JsonLayout() : new ConsoleLayout(TimeZone.getDefault())));
         }
         takeOverPlatformLogging();
+        HeldMessages.release(context);
     }
 
     /** gRPC logs to the platform's logging, which would print lines of its own kind. */

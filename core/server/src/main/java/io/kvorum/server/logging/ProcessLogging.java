@@ -49,6 +49,11 @@ public final class ProcessLogging {
         }
     }
 
+    /** Leaves it to the next {@link #apply} whether and where the messages below WARN are logged. Requires {@link #isConfigurable}. */
+    public static void holdUntilApplied() {
+        HeldMessages.hold();
+    }
+
     /** Whether {@link #apply} has an effect. */
     public static boolean isConfigurable() {
         return HAS_LOGBACK_AND_BRIDGE;

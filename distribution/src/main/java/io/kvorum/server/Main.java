@@ -108,7 +108,7 @@ public final class Main {
                     .with(ImageDirectories.forMember(environment));
             Request request = awaitsFounders
                     ? sources.read(InstalledPlugins::registry)
-                    : LoadingLog.read(sources, requestsJson(arguments, environment));
+                    : new LoadingLog(requestsJson(arguments, environment)).read(sources);
             if (request instanceof Request.Start start) {
                 if (awaitsFounders) {
                     FounderBarrier.await(start.configuration());

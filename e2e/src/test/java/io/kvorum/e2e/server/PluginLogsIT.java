@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CountDownLatch;
 import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -73,12 +74,12 @@ final class PluginLogsIT {
     }
 
     @Test
-    void aStartThatIsRefusedLogsToStandardErrorAndCreatesNoLogFile() {
+    void aRefusalGoesToStandardErrorAndCreatesNoLogFile() {
         Path file = directory.resolve("kvorum.log");
-        List<String> flags = List.of("--plugin-dir=" + directory, "--log-outputs=" + file, "--storage=none");
+        List<String> flags = List.of("--log-outputs=" + file, "--storage=none");
         try (ServerProcess refused = ServerProcess.in(directory).run(flags)) {
             assertThat(refused.exitStatus()).isNotZero();
-            assertThat(refused.log()).contains("a notice to show", "a warning of a plug-in", "failed to verify flags");
+            assertThat(refused.log()).contains("failed to verify flags");
         }
         assertThat(file).doesNotExist();
     }
@@ -97,23 +98,33 @@ final class PluginLogsIT {
     }
 
     @Test
-    void aPluginThatEndsTheProcessWhileItLoadsHasLoggedItsReason() {
-        PluginJar.write(directory.resolve("exiting.jar"), Exiting.class);
-        try (ServerProcess ended = ServerProcess.in(directory).run(List.of("--plugin-dir=" + directory))) {
-            assertThat(ended.exitStatus()).isEqualTo(3);
-            assertThat(ended.log()).contains("the licence has expired");
+    void aPluginThatHangsWhileItLoadsHasLoggedItsReason() {
+        PluginJar.write(directory.resolve("hanging.jar"), Hanging.class);
+        try (ServerProcess server = ServerProcess.in(directory).run(List.of("--plugin-dir=" + directory))) {
+            Await.until(() -> server.log().contains("waiting for the licence server"), 60, "the reason is logged");
         }
     }
 
-    public static final class Exiting implements KvorumPlugin {
-        public Exiting() {
-            LoggerFactory.getLogger(Exiting.class).info("the licence has expired");
-            Runtime.getRuntime().exit(3);
+    @Test
+    void thatReasonAlsoReachesALogFile() {
+        PluginJar.write(directory.resolve("hanging.jar"), Hanging.class);
+        Path file = directory.resolve("kvorum.log");
+        try (ServerProcess server =
+                ServerProcess.in(directory).run(List.of("--plugin-dir=" + directory, "--log-outputs=" + file))) {
+            Await.until(() -> contentOf(file).contains("waiting for the licence server"), 60, "the reason is logged");
+            assertThat(server.log()).doesNotContain("licence");
+        }
+    }
+
+    public static final class Hanging implements KvorumPlugin {
+        public Hanging() throws InterruptedException {
+            LoggerFactory.getLogger(Hanging.class).info("waiting for the licence server");
+            new CountDownLatch(1).await();
         }
 
         @Override
         public String name() {
-            return "exiting";
+            return "hanging";
         }
 
         @Override

@@ -38,8 +38,12 @@ public final class LogSetup {
      * @throws ComponentException if an output cannot be used
      */
     public static void apply(String level, Map<String, String> overrides, boolean json, String outputs) {
+        apply(level, overrides, json, outputs, false);
+    }
+
+    static void apply(String level, Map<String, String> overrides, boolean json, String outputs, boolean lazily) {
         LoggerContext context = (LoggerContext) LoggerFactory.getILoggerFactory();
-        List<OutputStream> streams = open(outputs);
+        List<OutputStream> streams = open(outputs, lazily);
         context.reset();
         Logger root = context.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME);
         LogLevels.set(context, level, overrides);
@@ -48,7 +52,6 @@ public final class LogSetup {
                     appender(context, stream, json ? new JsonLayout() : new ConsoleLayout(TimeZone.getDefault())));
         }
         takeOverPlatformLogging();
-        HeldMessages.release(context);
     }
 
     /** gRPC logs to the platform's logging, which would print lines of its own kind. */
@@ -80,7 +83,7 @@ public final class LogSetup {
         return appender;
     }
 
-    private static List<OutputStream> open(String outputs) {
+    private static List<OutputStream> open(String outputs, boolean lazily) {
         List<String> names = List.of(outputs.split(","));
         if (names.contains("/dev/null")) {
             return List.of();
@@ -90,19 +93,22 @@ public final class LogSetup {
         }
         List<OutputStream> streams = new ArrayList<>();
         for (String name : names) {
-            streams.add(openOne(name.strip()));
+            streams.add(openOne(name.strip(), lazily));
         }
         return streams;
     }
 
-    private static OutputStream openOne(String name) {
+    private static OutputStream openOne(String name, boolean lazily) {
         return switch (name) {
             // What a service writes to stderr is in the journal, and elsewhere there is none.
             case "default", "stderr", "systemd/journal" -> new StandardStream(System.err);
             case "stdout" -> new StandardStream(System.out);
             default -> {
                 try {
-                    yield Files.newOutputStream(Path.of(name), StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+                    yield lazily
+                            ? new LazyFile(Path.of(name))
+                            : Files.newOutputStream(
+                                    Path.of(name), StandardOpenOption.CREATE, StandardOpenOption.APPEND);
                 } catch (IOException failure) {
                     throw new ComponentException("cannot log to " + name + " (--log-outputs): " + failure, failure);
                 }

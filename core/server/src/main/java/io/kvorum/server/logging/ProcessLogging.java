@@ -49,14 +49,11 @@ public final class ProcessLogging {
         }
     }
 
-    /** Leaves it to the next {@link #apply} whether and where the messages below WARN are logged. Requires {@link #isConfigurable}. */
-    public static void holdUntilApplied() {
-        HeldMessages.hold();
-    }
-
-    /** Whether {@link #apply} has an effect. */
-    public static boolean isConfigurable() {
-        return HAS_LOGBACK_AND_BRIDGE;
+    /** Like {@link #apply}, for settings that may still be refused: it opens a file only to write to it, and never warns. */
+    public static void applyProvisionally(String level, Map<String, String> overrides, boolean json, String outputs) {
+        if (HAS_LOGBACK_AND_BRIDGE) {
+            LogSetup.apply(level, overrides, json, outputs, true);
+        }
     }
 
     private static boolean has(String className) {

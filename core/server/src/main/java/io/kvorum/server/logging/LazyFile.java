@@ -1,0 +1,38 @@
+package io.kvorum.server.logging;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import org.jspecify.annotations.Nullable;
+
+/** A log file that is opened for its first line, so that a start with invalid settings neither creates it nor waits for a pipe's reader. */
+final class LazyFile extends OutputStream {
+    private final Path path;
+    private @Nullable OutputStream file;
+
+    LazyFile(Path path) {
+        this.path = path;
+    }
+
+    @Override
+    public void write(int single) throws IOException {
+        write(new byte[] {(byte) single}, 0, 1);
+    }
+
+    @Override
+    public void write(byte[] bytes, int offset, int length) throws IOException {
+        if (file == null) {
+            file = Files.newOutputStream(path, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+        }
+        file.write(bytes, offset, length);
+    }
+
+    @Override
+    public void close() throws IOException {
+        if (file != null) {
+            file.close();
+        }
+    }
+}

@@ -85,6 +85,15 @@ final class PluginLogsIT {
     }
 
     @Test
+    void standardErrorReplacesALogFileThatCannotBeOpened() {
+        List<String> flags = List.of("--plugin-dir=" + directory, "--log-outputs=" + directory.resolve("no/such.log"));
+        try (ServerProcess refused = ServerProcess.in(directory).run(flags)) {
+            assertThat(refused.exitStatus()).isEqualTo(1);
+            assertThat(refused.log()).containsOnlyOnce("a notice to show").containsOnlyOnce("cannot log to");
+        }
+    }
+
+    @Test
     void theLevelsApplyOnStandardErrorToo() {
         List<String> flags = List.of(
                 "--plugin-dir=" + directory,

@@ -7,7 +7,10 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import org.jspecify.annotations.Nullable;
 
-/** A log file that is opened for its first line, so that a start with invalid settings neither creates it nor waits for a pipe's reader. */
+/**
+ * A log file that is opened for its first line, so that a start with invalid settings neither creates it nor waits for a pipe's reader.
+ * If it cannot be opened, the lines go to standard error.
+ */
 final class LazyFile extends OutputStream {
     private final Path path;
     private @Nullable OutputStream file;
@@ -24,7 +27,11 @@ final class LazyFile extends OutputStream {
     @Override
     public void write(byte[] bytes, int offset, int length) throws IOException {
         if (file == null) {
-            file = Files.newOutputStream(path, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+            try {
+                file = Files.newOutputStream(path, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+            } catch (IOException reportedByTheStart) {
+                file = new StandardStream(System.err);
+            }
         }
         file.write(bytes, offset, length);
     }

@@ -1,6 +1,7 @@
 package io.kvorum.server.logging;
 
 import io.kvorum.formats.log.LogFields;
+import io.kvorum.spi.ComponentException;
 import java.util.Map;
 import org.slf4j.LoggerFactory;
 
@@ -40,7 +41,13 @@ public final class ProcessLogging {
     /** Applies the log settings as {@link LogSetup#apply} does, or warns that they have no effect. */
     public static void apply(String level, Map<String, String> overrides, boolean json, String outputs) {
         if (HAS_LOGBACK_AND_BRIDGE) {
-            LogSetup.apply(level, overrides, json, outputs);
+            try {
+                LogSetup.apply(level, overrides, json, outputs);
+            } catch (ComponentException unusable) {
+                // The caller logs this, and the provisional outputs may be the unusable ones.
+                LogSetup.apply("info", Map.of(), json, "default");
+                throw unusable;
+            }
         } else if (json || !level.equals("info") || !overrides.isEmpty() || !outputs.equals("default")) {
             LoggerFactory.getLogger(ProcessLogging.class)
                     .warn(

@@ -1,7 +1,6 @@
 package io.kvorum.server.logging;
 
 import io.kvorum.formats.log.LogFields;
-import io.kvorum.spi.ComponentException;
 import java.util.Map;
 import org.slf4j.LoggerFactory;
 
@@ -43,7 +42,7 @@ public final class ProcessLogging {
         if (HAS_LOGBACK_AND_BRIDGE) {
             try {
                 LogSetup.apply(level, overrides, json, outputs);
-            } catch (ComponentException unusable) {
+            } catch (RuntimeException unusable) {
                 // The caller logs this, and the provisional outputs may be the unusable ones.
                 LogSetup.apply("info", Map.of(), json, "default");
                 throw unusable;

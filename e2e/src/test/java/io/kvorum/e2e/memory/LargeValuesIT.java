@@ -85,7 +85,7 @@ final class LargeValuesIT {
         ByteString value = ByteString.copyFrom(new byte[valueBytes]);
         try (ServerProcess server = start("-Xmx1g", "--max-request-bytes=" + requestBytes, "--quota-backend-bytes=-1");
                 GrpcClient client = new GrpcClient(server.endpoint(), 120);
-                RawHttp2 stalled = new RawHttp2(server.endpoint(), 0).flush()) {
+                RawHttp2 stalled = new RawHttp2(server.endpoint(), 0)) {
             fillState(server, client);
             KEYS.put(client, count, value, 0);
             WatchRequest watch =

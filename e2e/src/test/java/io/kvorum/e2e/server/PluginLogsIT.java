@@ -16,6 +16,8 @@ import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 
 /** Plug-ins are loaded before the settings are validated. */
@@ -84,9 +86,11 @@ final class PluginLogsIT {
         assertThat(file).doesNotExist();
     }
 
-    @Test
-    void standardErrorReplacesALogFileThatCannotBeOpened() {
-        List<String> flags = List.of("--plugin-dir=" + directory, "--log-outputs=" + directory.resolve("no/such.log"));
+    @ParameterizedTest
+    @ValueSource(strings = {"FILE", "stderr,FILE", "FILE,stdout", "FILE,FILE.2", "FILE,/dev/stderr", "/dev/full,FILE"})
+    void aLogFileThatCannotBeOpenedNeitherLosesNorRepeatsALine(String outputs) {
+        String missing = directory.resolve("no/such.log").toString();
+        List<String> flags = List.of("--plugin-dir=" + directory, "--log-outputs=" + outputs.replace("FILE", missing));
         try (ServerProcess refused = ServerProcess.in(directory).run(flags)) {
             assertThat(refused.exitStatus()).isEqualTo(1);
             assertThat(refused.log()).containsOnlyOnce("a notice to show").containsOnlyOnce("cannot log to");

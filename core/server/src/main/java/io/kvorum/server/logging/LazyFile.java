@@ -9,13 +9,18 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A log file that is opened for its first line, so that a start with invalid settings neither creates it nor waits for a pipe's reader.
- * If it cannot be opened, the lines go to standard error.
+ * If opening it fails although it seemed writable, the lines go to standard error.
  */
 final class LazyFile extends OutputStream {
     private final Path path;
     private @Nullable OutputStream file;
 
-    LazyFile(Path path) {
+    /** @throws IOException if the file is evidently not writable, so that the caller keeps its present outputs */
+    LazyFile(Path path) throws IOException {
+        Path existing = Files.exists(path) ? path : path.toAbsolutePath().resolveSibling(".");
+        if (Files.isDirectory(path) || !Files.isWritable(existing)) {
+            throw new IOException("not writable");
+        }
         this.path = path;
     }
 

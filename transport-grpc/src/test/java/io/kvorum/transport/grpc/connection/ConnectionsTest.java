@@ -80,13 +80,16 @@ class ConnectionsTest {
 
     @Test
     void halfAPrefaceWaitsForTheOtherHalf() throws Exception {
-        try (TestNode node = stack.serve();
-                Socket raw = node.socket()) {
-            raw.getOutputStream().write(PREFACE, 0, 5);
+        try (TestNode node = stack.serve()) {
+            // A JVM's first call is slow, and the preface must be complete within ten seconds.
             KVGrpc.newBlockingStub(node.channel()).put(PUT);
-            raw.getOutputStream().write(PREFACE, 5, PREFACE.length - 5);
-            raw.getOutputStream().write(SETTINGS);
-            assertThat(raw.getInputStream().readNBytes(9)[3]).isEqualTo((byte) 4);
+            try (Socket raw = node.socket()) {
+                raw.getOutputStream().write(PREFACE, 0, 5);
+                KVGrpc.newBlockingStub(node.channel()).put(PUT);
+                raw.getOutputStream().write(PREFACE, 5, PREFACE.length - 5);
+                raw.getOutputStream().write(SETTINGS);
+                assertThat(raw.getInputStream().readNBytes(9)[3]).isEqualTo((byte) 4);
+            }
         }
     }
 

@@ -87,10 +87,21 @@ final class PluginLogsIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"FILE", "stderr,FILE", "FILE,stdout", "FILE,FILE.2", "FILE,/dev/stderr", "/dev/full,FILE"})
-    void aLogFileThatCannotBeOpenedNeitherLosesNorRepeatsALine(String outputs) {
-        String missing = directory.resolve("no/such.log").toString();
-        List<String> flags = List.of("--plugin-dir=" + directory, "--log-outputs=" + outputs.replace("FILE", missing));
+    @ValueSource(
+            strings = {
+                "FILE",
+                "stderr,FILE",
+                "FILE,stdout",
+                "FILE,FILE.2",
+                "FILE,/dev/stderr",
+                "/dev/full,FILE",
+                "stderr,LINK"
+            })
+    void aLogFileThatCannotBeOpenedNeitherLosesNorRepeatsALine(String outputs) throws IOException {
+        Path missing = directory.resolve("no/such.log");
+        Path link = Files.createSymbolicLink(directory.resolve("link.log"), missing);
+        String paths = outputs.replace("FILE", missing.toString()).replace("LINK", link.toString());
+        List<String> flags = List.of("--plugin-dir=" + directory, "--log-outputs=" + paths);
         try (ServerProcess refused = ServerProcess.in(directory).run(flags)) {
             assertThat(refused.exitStatus()).isEqualTo(1);
             assertThat(refused.log()).containsOnlyOnce("a notice to show").containsOnlyOnce("cannot log to");

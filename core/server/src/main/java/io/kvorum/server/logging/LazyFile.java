@@ -17,11 +17,19 @@ final class LazyFile extends OutputStream {
 
     /** @throws IOException if the file is evidently not writable, so that the caller keeps its present outputs */
     LazyFile(Path path) throws IOException {
-        Path existing = Files.exists(path) ? path : path.toAbsolutePath().resolveSibling(".");
-        if (Files.isDirectory(path) || !Files.isWritable(existing)) {
+        if (Files.isDirectory(path) || !Files.isWritable(Files.notExists(path) ? directoryOf(path) : path)) {
             throw new IOException("not writable");
         }
         this.path = path;
+    }
+
+    /** Returns the directory in which a missing file would be created. The path may be a dangling link, but not a loop. */
+    private static Path directoryOf(Path missing) throws IOException {
+        Path target = missing.toAbsolutePath();
+        while (Files.isSymbolicLink(target)) {
+            target = target.resolveSibling(Files.readSymbolicLink(target));
+        }
+        return target.resolveSibling(".");
     }
 
     @Override

@@ -110,7 +110,9 @@ final class VersionedRows {
     }
 
     private void tidy(int rowsMax) {
-        long oldest = snapshots.isEmpty() ? NEWEST : snapshots.firstKey();
+        // A single read, because another thread may close the last snapshot at any time.
+        Map.Entry<Long, Integer> first = snapshots.firstEntry();
+        long oldest = first == null ? NEWEST : first.getKey();
         for (int i = Math.min(rowsMax, touched.size()); i > 0; i--) {
             Touched row = touched.poll();
             Version newest = row.rows().get(row.key());

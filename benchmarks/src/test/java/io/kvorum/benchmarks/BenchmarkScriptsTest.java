@@ -23,8 +23,7 @@ final class BenchmarkScriptsTest {
 
     @BeforeEach
     void createCheckout() throws IOException {
-        for (String script :
-                List.of("build-if-needed", "link-plugins", "kubernetes", "parts", "replicas", "report", "workload")) {
+        for (String script : List.of("build-if-needed", "link-plugins", "kubernetes", "parts", "report", "workload")) {
             executable("benchmarks/" + script, Files.readString(Path.of(script)));
         }
         Files.createDirectories(checkout.resolve("benchmarks/target/classes/META-INF"));
@@ -44,8 +43,7 @@ final class BenchmarkScriptsTest {
         "kubernetes mapdb= rocksdb=--storage=rocksdb, storage-rocksdb",
         "workload replay backup.db rocksdb=--storage=rocksdb, storage-rocksdb",
         "parts ratis=--consensus=ratis, consensus-ratis",
-        "parts journal=--consensus=journal, consensus-journal",
-        "replicas 127.0.0.1:5432 database user, consensus-journal"
+        "parts journal=--consensus=journal, consensus-journal"
     })
     void aPlugInThatARunNeedsIsBuiltOnceAndLinked(String command, String module) throws Exception {
         assertThat(linkedPlugIns(command)).containsExactly("kvorum-" + module);

@@ -29,9 +29,10 @@ final class ModulesTest {
 
     /** The tools measure any server through its port. */
     @ArchTest
-    static final ArchRule onlyConvertersAndMicrobenchmarksKnowTheServersCode = classes()
+    static final ArchRule onlyConvertersMicrobenchmarksAndTheEmbeddingApplicationKnowTheServersCode = classes()
             .that()
-            .resideOutsideOfPackages("io.kvorum.benchmarks.source", "io.kvorum.benchmarks.jmh..")
+            .resideOutsideOfPackages(
+                    "io.kvorum.benchmarks.source", "io.kvorum.benchmarks.jmh..", "io.kvorum.benchmarks.embedded")
             .should()
             .onlyDependOnClassesThat()
             .resideOutsideOfPackages("io.kvorum.server..", "io.kvorum.engine..", "io.kvorum.state..");

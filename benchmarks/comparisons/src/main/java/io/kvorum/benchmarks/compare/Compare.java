@@ -2,9 +2,7 @@ package io.kvorum.benchmarks.compare;
 
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Iterables;
-import com.google.common.collect.Maps;
 import com.google.common.io.Closer;
-import io.kvorum.benchmarks.catchup.CatchUpRun;
 import io.kvorum.benchmarks.load.EmptyServer;
 import io.kvorum.benchmarks.load.Workload;
 import io.kvorum.benchmarks.result.BaselineReport;
@@ -17,7 +15,6 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -43,7 +40,6 @@ final class Compare implements Callable<Integer> {
     private static final List<String> USUAL = List.of(
             "put1", "put1000", "get1000", "serializable1000", "range10000", "watch1000", "watch10000", "keepalive");
     private static final List<String> USUAL_FOR_CLUSTERS = List.of("put1", "put300");
-    private static final int CATCH_UP_VALUE_BYTES = 4096;
 
     @Option(
             names = "--server",
@@ -55,9 +51,6 @@ final class Compare implements Callable<Integer> {
 
     @Option(names = "--baseline", description = "Reports how much better or worse each server is than the first.")
     private boolean baseline;
-
-    @Option(names = "--goals", description = "Also compares the first server's results with Kvorum's own targets.")
-    private boolean goals;
 
     @Option(names = "--members", description = "Members of each server (default: ${DEFAULT-VALUE}).")
     private int members = 1;
@@ -97,24 +90,6 @@ final class Compare implements Callable<Integer> {
     private long electionTimeoutMilliseconds = 1_000;
 
     @Option(
-            names = "--catch-up",
-            arity = "0..1",
-            fallbackValue = "1024",
-            paramLabel = "MIB",
-            description = "Instead of workloads: puts at a fixed rate while a member that missed so many MiB catches up"
-                    + " (if none given: ${FALLBACK-VALUE}).")
-    private int catchUpMebibytes;
-
-    @Option(
-            names = "--slow-member",
-            arity = "0..1",
-            fallbackValue = "300",
-            paramLabel = "MS",
-            description = "Instead of workloads: latency while strace delays each sync of one member"
-                    + " (delay if none given: ${FALLBACK-VALUE}).")
-    private int slowSyncMilliseconds;
-
-    @Option(
             names = "--settled",
             arity = "0..1",
             split = ",",
@@ -132,17 +107,6 @@ final class Compare implements Callable<Integer> {
     private List<SettledClusters.Selectable> settledWorkloads = List.of(SettledClusters.Selectable.values());
 
     @Option(
-            names = "--tenfold",
-            arity = "0..1",
-            split = ",",
-            fallbackValue = Tenfold.ALL,
-            paramLabel = "OPERATION",
-            completionCandidates = Tenfold.Names.class,
-            description =
-                    "Instead of workloads: operations at their usual size and at ten times that size, of: ${COMPLETION-CANDIDATES} (if none given: ${FALLBACK-VALUE}).")
-    private List<String> tenfold = List.of();
-
-    @Option(
             names = "--threads",
             arity = "0..1",
             fallbackValue = "16",
@@ -150,12 +114,6 @@ final class Compare implements Callable<Integer> {
             description = "Instead of workloads: the CPU time of each thread of a warm member that sees so many cores"
                     + " (if none given: ${FALLBACK-VALUE}).")
     private int threadsCores;
-
-    @Option(
-            names = "--rate-plot",
-            paramLabel = "FILE.svg",
-            description = "Instead of workloads: plots the put rate of new servers over their first --seconds.")
-    private Path ratePlot;
 
     @Option(names = "--no-empty-call", description = "Do not measure an empty gRPC call beside single servers.")
     private boolean withoutEmptyCall;
@@ -184,7 +142,7 @@ final class Compare implements Callable<Integer> {
     @Option(
             names = "--scale",
             description =
-                    "Multiplies the numbers of requests in first-minutes and --settled, and the sizes in --tenfold, for a trial run (default: ${DEFAULT-VALUE}).")
+                    "Multiplies the numbers of requests in first-minutes and --settled, for a trial run (default: ${DEFAULT-VALUE}).")
     private double scale = 1;
 
     @Option(names = "--rounds", description = "Rounds; the table shows medians (default: ${DEFAULT-VALUE}).")
@@ -202,36 +160,10 @@ final class Compare implements Callable<Integer> {
     private long keys = 100_000;
 
     @Option(
-            names = "--bulk-keys",
-            description = "Keys stored by workload bulk and by --growth (default: ${DEFAULT-VALUE}).")
-    private long bulkKeys = 1_000_000;
-
-    @Option(
-            names = "--growth",
-            description =
-                    "After the rounds, stores the bulk keys and measures put1000 once more, as put1000grown: how much"
-                            + " of its rate each server keeps. Servers one after the other, as a full one pages out"
-                            + " another.")
-    private boolean growth;
-
-    @Option(
             names = "--store-keys",
             split = ",",
             description = "Sizes at which workload store measures, ascending (default: ${DEFAULT-VALUE}).")
     private List<Long> storeKeys = List.of(1_000_000L);
-
-    @Option(
-            names = "--leases",
-            description =
-                    "Leases that are due together in lease-expiry and lease-renewal, and that are renewed in the latter"
-                            + " (default: ${DEFAULT-VALUE}).")
-    private long leases = 100_000;
-
-    @Option(
-            names = "--expiry-seconds",
-            description =
-                    "Time after which those workloads count the leases that are left (default: ${DEFAULT-VALUE}).")
-    private double expirySeconds = 60;
 
     @Option(
             names = "--plots",
@@ -248,7 +180,7 @@ final class Compare implements Callable<Integer> {
         @Override
         public Iterator<String> iterator() {
             return Stream.concat(
-                            SteadyWorkload.all(1, 1, false).stream().map(SteadyWorkload::name),
+                            SteadyWorkload.all(1, false).stream().map(SteadyWorkload::name),
                             new Compare().trials().keySet().stream())
                     .iterator();
         }
@@ -272,15 +204,13 @@ final class Compare implements Callable<Integer> {
                 .toList();
         validate();
         try (Closer running = Closer.create()) {
-            if (failoverRounds > 0 || catchUpMebibytes > 0 || slowSyncMilliseconds > 0) {
-                measureFaults(start(commands, running));
+            if (failoverRounds > 0) {
+                measureFailover(start(commands, running));
             } else if (!settled.isEmpty()) {
                 Comparison comparison = new SettledClusters(
                                 new EtcdBenchmark(etcdBenchmark, keys, scale), settledWorkloads, progress)
                         .run(commands, settled, rounds);
-                print(new BaselineReport(comparison).table(), Goal.ofSettledClusters(), comparison);
-            } else if (!tenfold.isEmpty()) {
-                new Tenfold(tenfold, scale, progress).run(start(commands, running), System.out);
+                System.out.print(new BaselineReport(comparison).table());
             } else if (threadsCores > 0) {
                 List<ServerCommand> logging = commands.stream()
                         .map(command -> ThreadTimes.onCores(command, threadsCores))
@@ -288,9 +218,6 @@ final class Compare implements Callable<Integer> {
                 Comparison comparison =
                         new ThreadTimes(keys, seconds).run(start(logging, running), warmup > 0, rounds, progress);
                 System.out.print(new BaselineReport(comparison).table());
-            } else if (ratePlot != null) {
-                warmDriver(warmup);
-                Files.writeString(ratePlot, RatePlot.svg(commands, keys, seconds));
             } else {
                 measureWorkloads(commands);
             }
@@ -302,15 +229,10 @@ final class Compare implements Callable<Integer> {
         List<String> names = workloads != null ? workloads : members == 1 ? USUAL : USUAL_FOR_CLUSTERS;
         requireKnown("workload", names, new WorkloadNames());
         Map<String, Trial> known = trials();
-        Maps.filterKeys(known, names::contains)
-                .forEach((name, trial) ->
-                        require(trial.membersMin() <= members, name + " needs --members=" + trial.membersMin()));
         List<Trial> trials =
                 names.stream().filter(known::containsKey).map(known::get).toList();
-        List<Goal> targets = Goal.of(members, Runtime.version().feature());
-        List<SteadyWorkload> all = SteadyWorkload.all(keys, bulkKeys, leaderOnly);
-        List<SteadyWorkload> steady = chosen(names, all);
-        if (!steady.isEmpty() || growth) {
+        List<SteadyWorkload> steady = chosen(names, SteadyWorkload.all(keys, leaderOnly));
+        if (!steady.isEmpty()) {
             List<ServerCommand> measured = new ArrayList<>(commands);
             if (!withoutEmptyCall && members == 1) {
                 measured.add(emptyCall());
@@ -319,52 +241,29 @@ final class Compare implements Callable<Integer> {
                 SteadyRounds turns =
                         new SteadyRounds(steady, new Rounds<>(start(measured, running), progress), rounds, seconds);
                 Comparison comparison = turns.run(warmup);
-                if (growth) {
-                    List<SteadyWorkload> growing = chosen(List.of(SteadyWorkload.MANY_PUTS, SteadyWorkload.BULK), all);
-                    turns.grow(growing.get(0), growing.get(1));
-                }
-                String table = baseline ? new BaselineReport(comparison).table() : comparison.table();
-                print(table + comparison.kept(SteadyWorkload.MANY_PUTS, SteadyRounds.GROWN), targets, comparison);
+                System.out.print(baseline ? new BaselineReport(comparison).table() : comparison.table());
             }
         }
         if (!trials.isEmpty()) {
             warmDriver(etcdBenchmark == null ? warmup : 0);
             Comparison comparison = Rounds.ofTrials(trials, commands, rounds, progress);
-            print(baseline ? new BaselineReport(comparison).table() : comparison.figures(), targets, comparison);
+            System.out.print(baseline ? new BaselineReport(comparison).table() : comparison.figures());
             if (plots != null) {
                 Files.writeString(plots, new Plots(comparison).svg());
             }
         }
     }
 
-    private void measureFaults(List<MeasuredServer> running) throws InterruptedException, IOException {
-        if (failoverRounds > 0) {
-            for (MeasuredServer server : running) {
-                server.drive(Workload.puts(6, 3, 1_000), Long.MAX_VALUE, warmup);
-            }
-            Failover failover = new Failover(electionTimeoutMilliseconds, freeze, failoverPlot != null);
-            new Rounds<>(running, progress).run(failoverRounds, List.of(failover));
-            System.out.print(failover.table());
-            if (failoverPlot != null) {
-                Files.writeString(failoverPlot, failover.svg());
-            }
+    private void measureFailover(List<MeasuredServer> running) throws InterruptedException, IOException {
+        for (MeasuredServer server : running) {
+            server.drive(Workload.puts(6, 3, 1_000), Long.MAX_VALUE, warmup);
         }
-        if (catchUpMebibytes > 0) {
-            Workload fill = Workload.largeFill(CATCH_UP_VALUE_BYTES);
-            CatchUpRun catchUp = new CatchUpRun(catchUpMebibytes, fill, CATCH_UP_VALUE_BYTES, seconds, progress);
-            System.out.print(new Rounds<>(running, progress)
-                    .run(rounds, List.of(catchUp))
-                    .figures());
+        Failover failover = new Failover(electionTimeoutMilliseconds, freeze, failoverPlot != null);
+        new Rounds<>(running, progress).run(failoverRounds, List.of(failover));
+        System.out.print(failover.table());
+        if (failoverPlot != null) {
+            Files.writeString(failoverPlot, failover.svg());
         }
-        if (slowSyncMilliseconds > 0) {
-            SlowMember slow = new SlowMember(Duration.ofMillis(slowSyncMilliseconds), warmup, seconds);
-            System.out.print(
-                    new Rounds<>(running, progress).run(1, List.of(slow)).table());
-        }
-    }
-
-    private void print(String table, List<Goal> targets, Comparison comparison) {
-        System.out.print(table + (goals ? Goal.verdicts(targets, comparison) : ""));
     }
 
     private List<MeasuredServer> start(List<ServerCommand> commands, Closer closer) {
@@ -389,29 +288,19 @@ final class Compare implements Callable<Integer> {
     }
 
     private void validate() {
-        require(slowSyncMilliseconds == 0 || members >= 3, "--slow-member needs --members=3");
         require(failoverRounds == 0 || members >= 3, "--failover needs --members=3");
         require(
                 failoverRounds > 0 || (!freeze && failoverPlot == null),
                 "--freeze and --failover-plot need --failover");
-        require(leases > 0 && expirySeconds > 0, "--leases and --expiry-seconds must be positive");
         require(threadsCores == 0 || members == 1, "--threads needs --members=1");
         require(scale > 0, "--scale must be positive");
         require(settled.isEmpty() || etcdBenchmark != null, "--settled needs --etcd-benchmark");
-        requireKnown("operation", tenfold, new Tenfold.Names());
         boolean firstMinutes = List.of(FirstMinutes.NAME).equals(workloads);
         String needed = "--workloads=" + FirstMinutes.NAME;
         requireFor("--scenarios", firstMinutes, needed);
         requireFor("--etcd-benchmark", firstMinutes || !settled.isEmpty(), needed + " or --settled");
-        requireFor(
-                "--scale",
-                firstMinutes || !settled.isEmpty() || !tenfold.isEmpty(),
-                needed + ", --settled or --tenfold");
+        requireFor("--scale", firstMinutes || !settled.isEmpty(), needed + " or --settled");
         requireFor("--settled-workloads", !settled.isEmpty(), "--settled");
-        requireFor(
-                "--tenfold",
-                withUsers.isEmpty() && settled.isEmpty() && workloads == null,
-                "a run without --with-users, --settled and --workloads");
     }
 
     private void requireFor(String option, boolean condition, String needed) {
@@ -430,24 +319,11 @@ final class Compare implements Callable<Integer> {
         LoadGenerator generator = etcdBenchmark == null
                 ? new LoadGenerator.BuiltIn(keys, scale)
                 : new EtcdBenchmark(etcdBenchmark, keys, scale);
-        List<SteadyWorkload> steady = SteadyWorkload.all(keys, 0, false);
-        return ImmutableMap.<String, Trial>builder()
-                .put(FirstMinutes.NAME, new FirstMinutes(generator, scenarios))
-                .put("store", new GrowingStore(storeKeys, seconds))
-                .put("cold", new ColdStart("cold", keys, 60_000, 4))
-                .put(ColdStart.AT_ONCE, new ColdStart(ColdStart.AT_ONCE, keys, 60_000, 0))
-                .put("young", new YoungServer(chosen(YoungServer.KINDS, steady), seconds))
-                .put("young-put1", new YoungServer(chosen(List.of("put1"), steady), seconds))
-                .put("footprint", new Footprint())
-                .put("rolling-restart", new RollingRestart(warmup, 3))
-                .put("waiters", new Waiters(10_000))
-                .put("archive-loss", new ArchiveLoss(keys, warmup))
-                .put("hashkv", new KeyHash(1_000_000))
-                .put("snapshot", new FullStore(FullStore.Work.SNAPSHOT, 1024, 10))
-                .put("defrag", new FullStore(FullStore.Work.DEFRAGMENTATION, 1024, 10))
-                .put("lease-expiry", new LeaseExpiry(leases, expirySeconds))
-                .put("lease-renewal", new RenewingLeases(leases, expirySeconds))
-                .buildOrThrow();
+        return ImmutableMap.of(
+                FirstMinutes.NAME,
+                new FirstMinutes(generator, scenarios),
+                "store",
+                new GrowingStore(storeKeys, seconds));
     }
 
     /** In the order in which they were asked for. */

@@ -2,14 +2,10 @@ package io.kvorum.benchmarks.compare;
 
 import com.google.common.base.Preconditions;
 import io.kvorum.benchmarks.load.BlockingClient;
-import io.kvorum.benchmarks.load.Driver;
 import io.kvorum.benchmarks.load.LeasedKeys;
 import io.kvorum.benchmarks.load.LoadConnections;
-import io.kvorum.benchmarks.load.Measurement;
 import io.kvorum.benchmarks.load.Workload;
 import io.kvorum.benchmarks.server.MeasuredServer;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -20,16 +16,13 @@ import java.util.concurrent.TimeUnit;
 record DueLeases(MeasuredServer server, LeasedKeys keys, long dueNanoseconds) {
     private static final Workload PILOT = Workload.puts(LeasedKeys.CLIENTS, LeasedKeys.CONNECTIONS, 1_000);
     private static final int PILOT_SECONDS_MAX = 120;
-    private static final int PUTS_PER_SECOND = 200;
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
     /**
      * @param seconds from the first deadline until all leases were gone, or until the time limit
      * @param left leases that still existed then
-     * @param elections by how much the term has grown
-     * @param puts of other keys meanwhile, at a fixed rate; its CPU time includes the expiry
      */
-    record Expiry(double seconds, long left, long elections, Measurement puts) {}
+    record Expiry(double seconds, long left) {}
 
     /** Grants the leases. Their TTLs end at a time that leaves room for all grants, judging by the server's put rate. */
     static DueLeases grant(MeasuredServer server, long count) throws InterruptedException {
@@ -50,29 +43,14 @@ record DueLeases(MeasuredServer server, LeasedKeys keys, long dueNanoseconds) {
         return new DueLeases(server, keys, due);
     }
 
-    void awaitDue() throws InterruptedException {
-        TimeUnit.NANOSECONDS.sleep(dueNanoseconds - System.nanoTime());
-    }
-
     /** Waits until the leases are gone, but no longer than {@code secondsMax} after the first deadline. */
     Expiry awaitExpiry(double secondsMax) throws InterruptedException {
-        int members = server.members().size();
-        try (LoadConnections writers = server.connect(members);
-                LoadConnections reader = server.connectToLeader(1)) {
+        try (LoadConnections reader = server.connectToLeader(1)) {
             BlockingClient client = new BlockingClient(reader.of(0), 60);
-            for (int i = 0; i < members; i++) {
-                new BlockingClient(writers.of(i), 60).status(); // connects
-            }
-            long term = client.status().getRaftTerm();
-            awaitDue();
-            FutureTask<Long> left = new FutureTask<>(() -> awaitGone(client, secondsMax));
-            new Thread(left, "lease expiry").start();
-            Measurement puts = new Driver(writers, server.pids())
-                    .openLoop(Workload.puts(members, members, 1_000), PUTS_PER_SECOND, n -> !left.isDone());
-            double seconds = (System.nanoTime() - dueNanoseconds) / 1e9;
-            return new Expiry(seconds, left.get(), client.status().getRaftTerm() - term, puts);
-        } catch (ExecutionException failure) {
-            throw new IllegalStateException("cannot count the keys of " + server.name(), failure.getCause());
+            client.status(); // connects
+            TimeUnit.NANOSECONDS.sleep(dueNanoseconds - System.nanoTime());
+            long left = awaitGone(client, secondsMax);
+            return new Expiry((System.nanoTime() - dueNanoseconds) / 1e9, left);
         }
     }
 

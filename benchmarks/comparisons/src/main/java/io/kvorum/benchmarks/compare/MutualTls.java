@@ -27,13 +27,22 @@ record MutualTls(Path directory) implements AutoCloseable {
     ServerCommand secure(ServerCommand plain) {
         ServerCommand secure = plain.replacing("http://127.0.0.1:{", "https://127.0.0.1:{");
         for (String prefix : List.of("--", "--peer-")) {
-            secure = secure.withArguments(
-                    prefix + "client-cert-auth",
-                    prefix + "trusted-ca-file=" + directory.resolve("ca.crt"),
-                    prefix + "cert-file=" + directory.resolve("member.crt"),
-                    prefix + "key-file=" + directory.resolve("member.key"));
+            secure = withCertificate(secure, prefix)
+                    .withArguments(
+                            prefix + "client-cert-auth", prefix + "trusted-ca-file=" + directory.resolve("ca.crt"));
         }
         return secure;
+    }
+
+    /** The same server with TLS for clients, which need no certificate. */
+    ServerCommand secureClientPort(ServerCommand plain) {
+        return withCertificate(plain.replacing("http://127.0.0.1:{port}", "https://127.0.0.1:{port}"), "--");
+    }
+
+    private ServerCommand withCertificate(ServerCommand command, String prefix) {
+        return command.withArguments(
+                prefix + "cert-file=" + directory.resolve("member.crt"),
+                prefix + "key-file=" + directory.resolve("member.key"));
     }
 
     @Override

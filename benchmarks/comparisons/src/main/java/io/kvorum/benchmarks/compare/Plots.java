@@ -15,7 +15,6 @@ final class Plots {
     private static final List<Figure> DRAWN = List.of(
             Figure.FIRST_PUT,
             Figure.TAKEN,
-            Figure.STREAMED,
             Figure.RATE,
             Figure.P50,
             Figure.P99,

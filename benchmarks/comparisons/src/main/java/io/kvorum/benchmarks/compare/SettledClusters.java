@@ -28,7 +28,7 @@ import java.util.function.Function;
 record SettledClusters(EtcdBenchmark tool, Collection<Selectable> selected, PrintWriter progress) {
 
     private static final int MEMBERS = 3;
-    private static final List<Figure> RATES = List.of(Figure.RATE, Figure.P99, Figure.FAILURES);
+    private static final List<Figure> RATES = List.of(Figure.RATE, Figure.P99, Figure.CPU, Figure.FAILURES);
     private static final List<Figure> LATENCIES = List.of(Figure.P50, Figure.P99, Figure.SLOWEST, Figure.FAILURES);
 
     /** Each needs clusters of its own. */
@@ -112,7 +112,7 @@ record SettledClusters(EtcdBenchmark tool, Collection<Selectable> selected, Prin
         return List.of(
                 new Row(
                         Selectable.PUTS,
-                        List.of(Figure.RATE, Figure.P99, Figure.RESIDENT, Figure.FAILURES),
+                        List.of(Figure.RATE, Figure.P99, Figure.CPU, Figure.RESIDENT, Figure.FAILURES),
                         tool.puts(40_000, 300)),
                 new Row(Selectable.ONE_CLIENT, RATES, tool.puts(2_000, 1)),
                 new Row(Selectable.PACED_PUTS, LATENCIES, tool.pacedPuts(1_500, 200)),

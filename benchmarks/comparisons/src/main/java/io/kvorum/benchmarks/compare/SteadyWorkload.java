@@ -19,9 +19,6 @@ import java.util.List;
  * @param load puts a server under it
  */
 record SteadyWorkload(String name, boolean forEmptyCalls, Load load) {
-    static final String MANY_PUTS = "put1000";
-    static final String BULK = "bulk";
-
     /** Puts a server under load for so many seconds. */
     interface Load {
         Measurement on(MeasuredServer server, double seconds) throws InterruptedException;
@@ -31,14 +28,13 @@ record SteadyWorkload(String name, boolean forEmptyCalls, Load load) {
      * All there are.
      *
      * @param keys that puts are spread over
-     * @param bulkKeys that {@link #BULK} stores, however long it takes
      * @param leaderOnly whether clients talk to the leader alone
      */
-    static List<SteadyWorkload> all(long keys, long bulkKeys, boolean leaderOnly) {
+    static List<SteadyWorkload> all(long keys, boolean leaderOnly) {
         return List.of(
                 closed("put1", Workload.puts(1, 1, keys), leaderOnly),
                 closed("put300", Workload.puts(300, 30, keys), leaderOnly),
-                closed(MANY_PUTS, Workload.puts(1000, 100, keys), leaderOnly),
+                closed("put1000", Workload.puts(1000, 100, keys), leaderOnly),
                 closed("get1000", Workload.gets(false, 1000, 100), leaderOnly),
                 closed("serializable1000", Workload.gets(true, 1000, 100), leaderOnly),
                 new SteadyWorkload("range10000", false, calls(Workload.ranges(8, 4), leaderOnly)),
@@ -49,9 +45,7 @@ record SteadyWorkload(String name, boolean forEmptyCalls, Load load) {
                 new SteadyWorkload("gateway-put200", false, http(HttpRequests.gatewayPuts(keys))),
                 new SteadyWorkload("gateway-range200", false, http(HttpRequests.gatewayRanges())),
                 new SteadyWorkload("v2-set200", false, http(HttpRequests.v2Sets(keys))),
-                new SteadyWorkload("v2-get200", false, http(HttpRequests.v2Gets())),
-                new SteadyWorkload(
-                        BULK, false, (server, seconds) -> server.drive(Workload.bulkFill(), bulkKeys, 3600)));
+                new SteadyWorkload("v2-get200", false, http(HttpRequests.v2Gets())));
     }
 
     private static SteadyWorkload closed(String name, Workload workload, boolean leaderOnly) {

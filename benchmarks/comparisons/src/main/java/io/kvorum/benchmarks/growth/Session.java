@@ -38,7 +38,7 @@ public final class Session implements AutoCloseable {
         forEach(CONNECTIONS, n -> client(n).start("KV/Range", allKeys().build(), RangeResponse.parser()));
     }
 
-    public Stopwatch stopwatch() {
+    Stopwatch stopwatch() {
         return stopwatch;
     }
 
@@ -89,7 +89,7 @@ public final class Session implements AutoCloseable {
     }
 
     /** Makes calls with the numbers from 0 on, a hundred at a time, and waits for all. Stops at the first failure. */
-    static void forEach(int count, IntFunction<CompletableFuture<?>> call) throws InterruptedException {
+    public static void forEach(int count, IntFunction<CompletableFuture<?>> call) throws InterruptedException {
         Semaphore free = new Semaphore(CALLS_IN_FLIGHT);
         AtomicReference<Throwable> failed = new AtomicReference<>();
         for (int n = 0; n < count && failed.get() == null; n++) {
@@ -106,7 +106,7 @@ public final class Session implements AutoCloseable {
         }
     }
 
-    static void expect(String what, Object expected, Object actual) {
+    public static void expect(String what, Object expected, Object actual) {
         Preconditions.checkState(
                 Objects.equals(expected, actual), "%s: expected %s, but got %s", what, expected, actual);
     }

@@ -50,16 +50,8 @@ public record HttpRequests(List<byte[]> first, LongFunction<byte[]> of) {
                 "POST", "/v3/kv/put", JSON, "{\"key\":\"" + base64(key) + "\",\"value\":\"" + base64(value) + "\"}");
     }
 
-    static byte[] gatewayWatch(String key) {
-        return request("POST", "/v3/watch", JSON, "{\"create_request\":{\"key\":\"" + base64(key) + "\"}}");
-    }
-
     static byte[] v2Set(String key, String value) {
         return request("PUT", "/v2/keys/" + key, FORM, "value=" + value);
-    }
-
-    static byte[] v2Wait(String key) {
-        return request("GET", "/v2/keys/" + key + "?wait=true", null, "");
     }
 
     private static byte[] request(String method, String path, String contentType, String body) {

@@ -59,13 +59,6 @@ final class FakeMember {
                         .addMethod(
                                 RawCalls.method("Maintenance/Status", MethodType.UNARY, true),
                                 (call, headers) -> answering(call, () -> status(own, peers)))
-                        .addMethod(
-                                RawCalls.method("Maintenance/HashKV", MethodType.UNARY, false),
-                                (call, headers) -> answering(call, () -> new byte[0]))
-                        .addMethod(
-                                RawCalls.method("Maintenance/Defragment", MethodType.UNARY, false),
-                                (call, headers) -> answering(call, () -> new byte[0]))
-                        .addMethod(RawCalls.SNAPSHOT, (call, headers) -> answering(call, () -> new byte[1 << 20]))
                         .build())
                 .build()
                 .start()

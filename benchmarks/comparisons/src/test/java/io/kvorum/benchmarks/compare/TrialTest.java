@@ -33,42 +33,6 @@ final class TrialTest {
     }
 
     @Test
-    void aColdStartTellsOfTheStartAndOfTheFirstPuts() throws Exception {
-        Comparison comparison = run(new ColdStart("cold", 100, 2_000, 0), 1);
-        for (Figure figure : List.of(Figure.FIRST_PUT, Figure.FIRST_PUT_CPU, Figure.IDLE, Figure.RATE, Figure.P99)) {
-            assertThat(comparison.figure("cold", "fake", figure))
-                    .as(figure.title())
-                    .isPresent();
-            assertThat(comparison.figure("cold", "fake", figure).getAsDouble()).isPositive();
-        }
-        assertThat(comparison.figure("cold", "fake", Figure.FAILURES)).hasValue(0);
-    }
-
-    @Test
-    @Tag("deep")
-    void clientsGoOnWhileEveryMemberIsRestarted() throws Exception {
-        Comparison comparison = run(new RollingRestart(0.1, 0), 3);
-        double restart =
-                comparison.figure("rolling-restart", "fake", Figure.RESTART).getAsDouble();
-        // Two members answer at any time.
-        assertThat(comparison
-                        .figure("rolling-restart", "fake", Figure.LONGEST_GAP)
-                        .getAsDouble())
-                .isPositive()
-                .isLessThan(3 * restart * 1e3);
-    }
-
-    @Test
-    void workOnAFullStoreIsToldWithWhatPutsNotice() throws Exception {
-        Comparison snapshot = run(new FullStore(FullStore.Work.SNAPSHOT, 1, 0.1), 1);
-        assertThat(snapshot.figure("snapshot", "fake", Figure.STREAMED)).isPresent();
-        assertThat(snapshot.figure("snapshot", "fake", Figure.RATE_KEPT)).isPresent();
-        Comparison defragmentation = run(new FullStore(FullStore.Work.DEFRAGMENTATION, 1, 0.1), 1);
-        assertThat(defragmentation.figure("defrag", "fake", Figure.TAKEN)).isPresent();
-        assertThat(defragmentation.figure("defrag, before", "fake", Figure.P99)).isPresent();
-    }
-
-    @Test
     @Tag("deep")
     void aStoreIsMeasuredAtEachSize() throws Exception {
         Comparison comparison = run(new GrowingStore(List.of(1_000L, 3_000L), 0.1), 1);
@@ -100,24 +64,8 @@ final class TrialTest {
     }
 
     @Test
-    void aHashIsTimed() throws Exception {
-        assertThat(run(new KeyHash(100), 1).figure("hashkv", "fake", Figure.TAKEN))
-                .isPresent();
-    }
-
-    @Test
-    void aYoungServerHasARowForEachLoad() throws Exception {
-        Comparison comparison =
-                run(new YoungServer(SteadyWorkload.all(100, 0, false).subList(0, 2), 0.2), 1);
-        for (String row : List.of("young, put1", "young, put300")) {
-            assertThat(comparison.figure(row, "fake", Figure.RATE)).isPresent();
-            assertThat(comparison.figure(row, "fake", Figure.FAILURES)).hasValue(0);
-        }
-    }
-
-    @Test
     @Tag("deep")
-    void theFirstMinutesHaveAFigureForEachOfTheirGoals() throws Exception {
+    void theFirstMinutesHaveFiguresForEachScenario() throws Exception {
         // The fake member supports neither watches nor TLS.
         List<Scenario> scenarios =
                 List.copyOf(EnumSet.complementOf(EnumSet.of(Scenario.WATCHES, Scenario.CLUSTER_TLS)));
@@ -128,24 +76,13 @@ final class TrialTest {
                             .orElseThrow())
                     .isPositive();
         }
-        assertThat(Goal.of(1, 25))
-                .filteredOn(goal -> comparison.workloads().contains(goal.workload()))
-                .hasSize(8)
-                .allSatisfy(goal -> {
-                    assertThat(comparison
-                                    .figure(goal.workload(), "fake", goal.figure())
-                                    .orElseThrow())
-                            .isPositive();
-                    assertThat(comparison.figure(goal.workload(), "fake", Figure.FAILURES))
-                            .hasValue(0);
-                });
-    }
-
-    @Test
-    void theRatePlotHasALineInEachChart() throws Exception {
-        ServerCommand fake = new ServerCommand("fake", 1, FakeMember.command(), directory);
-        assertThat(RatePlot.svg(List.of(fake), 100, 0.1))
-                .containsSubsequence("fake", "puts per second", "<polyline", "CPU time per put", "<polyline")
-                .doesNotContain("NaN");
+        for (Scenario scenario : scenarios) {
+            for (Figure figure : List.of(Figure.RATE, Figure.SLOWEST, Figure.FIRST_PUT)) {
+                assertThat(comparison.figure(scenario.title, "fake", figure).orElseThrow())
+                        .isPositive();
+            }
+            assertThat(comparison.figure(scenario.title, "fake", Figure.FAILURES))
+                    .hasValue(0);
+        }
     }
 }

@@ -1,14 +1,11 @@
 package io.kvorum.benchmarks.load;
 
 import io.grpc.CallOptions;
-import io.grpc.Channel;
 import io.kvorum.benchmarks.load.ClosedLoop.Client;
 import io.kvorum.benchmarks.load.ClosedLoop.Outcome;
 import java.util.List;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.LongFunction;
 import java.util.function.LongPredicate;
 import java.util.stream.IntStream;
 
@@ -60,30 +57,13 @@ public record Driver(LoadConnections connections, List<Long> serverPids) {
      */
     public Measurement openLoop(Workload workload, double ratePerSecond, LongPredicate goesOn)
             throws InterruptedException {
-        return openLoop(ratePerSecond, goesOn, n -> client(workload, (int) (n % workload.clients())));
-    }
-
-    /** The same as an application calls: the connected members in turn, with a timeout of 5 seconds. */
-    public Measurement roundRobin(Workload workload, double ratePerSecond, LongPredicate goesOn)
-            throws InterruptedException {
-        return openLoop(
-                ratePerSecond,
-                goesOn,
-                n -> client(
-                        workload,
-                        connections.nextReady((int) n),
-                        CallOptions.DEFAULT.withDeadlineAfter(5, TimeUnit.SECONDS)));
-    }
-
-    private Measurement openLoop(double ratePerSecond, LongPredicate goesOn, LongFunction<Client> sender)
-            throws InterruptedException {
         Recording recording = new Recording(serverPids);
         Semaphore ended = new Semaphore(0);
         long calls = pace(
                 recording.begun(),
                 ratePerSecond,
                 goesOn,
-                (n, due) -> sender.apply(n).send(n, outcome -> {
+                (n, due) -> client(workload, (int) (n % workload.clients())).send(n, outcome -> {
                     recording.ended(due, outcome == Outcome.SUCCEEDED);
                     ended.release();
                 }));
@@ -110,12 +90,8 @@ public record Driver(LoadConnections connections, List<Long> serverPids) {
     }
 
     private Client client(Workload workload, int client) {
-        return client(workload, connections.of(client), CallOptions.DEFAULT);
-    }
-
-    private static Client client(Workload workload, Channel channel, CallOptions options) {
         return (n, done) -> RawCalls.send(
-                channel.newCall(workload.method(), options),
+                connections.of(client).newCall(workload.method(), CallOptions.DEFAULT),
                 workload.request().apply(n),
                 RawCalls.whenClosed(status -> done.accept(status.isOk() ? Outcome.SUCCEEDED : Outcome.FAILED)));
     }

@@ -1,7 +1,6 @@
 package io.kvorum.benchmarks.load;
 
 import io.grpc.ClientInterceptor;
-import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.GrpcSslContexts;
 import io.grpc.netty.NettyChannelBuilder;
@@ -66,14 +65,6 @@ public final class LoadConnections implements AutoCloseable {
                     .flowControlWindow(4 << 20)
                     .build());
         }
-    }
-
-    /** Takes the ready connections in turn, as a round-robin client does. gRPC reconnects the others, with its usual pauses. */
-    ManagedChannel nextReady(int turn) {
-        List<ManagedChannel> ready = channels.stream()
-                .filter(channel -> channel.getState(true) == ConnectivityState.READY)
-                .toList();
-        return ready.isEmpty() ? of(turn) : ready.get(turn % ready.size());
     }
 
     private static NettyChannelBuilder builder(ClientAddress address) {

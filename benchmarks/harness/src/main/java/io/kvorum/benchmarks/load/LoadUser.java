@@ -11,9 +11,9 @@ import io.kvorum.api.etcdserverpb.AuthUserGrantRoleRequest;
 
 /** Switches users on and makes one who may read and write all keys, by a role as other users have it. */
 public final class LoadUser {
-    private static final String NAME = "load";
-    private static final String PASSWORD = "load";
-    private static final String ROOT = "root";
+    public static final String NAME = "load";
+    public static final String PASSWORD = "load";
+    public static final String ROOT = "root";
 
     private LoadUser() {}
 

@@ -27,8 +27,6 @@ public final class RawCalls {
             method("Lease/LeaseGrant", MethodType.UNARY, true);
     public static final MethodDescriptor<byte[], byte[]> LEASE_KEEP_ALIVE =
             method("Lease/LeaseKeepAlive", MethodType.BIDI_STREAMING, false);
-    public static final MethodDescriptor<byte[], byte[]> SNAPSHOT =
-            method("Maintenance/Snapshot", MethodType.SERVER_STREAMING, true);
 
     private RawCalls() {}
 

@@ -125,13 +125,6 @@ public record Workload(
         return (count + BATCH_KEYS - 1) / BATCH_KEYS;
     }
 
-    /** Stores {@code n}-th of many different keys with large values. */
-    public static Workload largeFill(int valueBytes) {
-        LongFunction<ByteString> values = values(16, valueBytes);
-        return new Workload(
-                RawCalls.PUT, n -> put(ByteString.copyFromUtf8(String.format("l/%014x", n)), values.apply(n)), 64, 8);
-    }
-
     /** Stores different keys in scattered order, each with its own {@link PodValues pod value}. */
     public static Workload podFill(int valueBytes) {
         return new Workload(

@@ -170,18 +170,6 @@ public final class Comparison {
         return table;
     }
 
-    /** For each server that did both workloads, what is left of its rate in the second one. */
-    public String kept(String before, String after) {
-        StringBuilder text = new StringBuilder();
-        for (String server : servers) {
-            figure(before, server, Figure.RATE)
-                    .ifPresent(first -> figure(after, server, Figure.RATE)
-                            .ifPresent(second -> text.append("%s: rate of %s is %s × that of %s%n"
-                                    .formatted(server, after, Table.number(second / first, 2), before))));
-        }
-        return text.toString();
-    }
-
     String shown(String workload, String server, Figure figure) {
         OptionalDouble value = figure(workload, server, figure);
         return value.isEmpty() ? "" : figure.format(value.getAsDouble());

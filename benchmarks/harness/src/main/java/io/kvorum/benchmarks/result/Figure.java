@@ -14,23 +14,17 @@ public enum Figure {
     FIRST_PUT("first put answered after s", 2),
     FIRST_PUT_CPU("CPU until then s", 2),
     IDLE("resident when idle MiB", 0),
-    WAITING("clients that wait", 0),
-    ACCEPTED("all wait after s", 1),
     TAKEN("taken s", 2),
-    STREAMED("streamed MiB/s", 0),
     RATE("rate/s", 0),
     COMPILERS("JIT compilers % of CPU", 0),
     P50("p50 ms", 2),
     P99("p99 ms", 2),
     P999("p99.9 ms", 2),
     SLOWEST("slowest ms", 0),
-    RATE_KEPT("rate during / before", 2),
     RATE_GROWN("rate / that of the first size", 2),
-    P99_GROWN("p99 during / before", 2),
     LONGEST_GAP("longest time without an answer ms", 0),
     RESTART("restart of a member s", 1),
     RECOVERY("back after kill -9 s", 1),
-    LOST("commits lost ms", 0),
     CPU("CPU µs/op", 1),
     BUSIEST_THREAD("busiest thread µs/op", 1),
     PAUSES("collector's pauses µs/op", 1),
@@ -51,10 +45,6 @@ public enum Figure {
     STORAGE_DISK("storage on disk MiB", 0),
     LOG_DISK("log on disk MiB", 0),
     WRITTEN("bytes written per byte", 2),
-    LEASES_LEFT("leases left", 0),
-    LEASES_LOST("renewed leases lost", 0),
-    ELECTIONS("elections", 0),
-    SNAPSHOTS("snapshots sent", 0),
     FAILURES("failures", 0),
     OTHER_RESULTS("calls that ended differently", 0),
     STOLEN("stolen %", 0),
@@ -78,17 +68,7 @@ public enum Figure {
 
     /** Whether one server's figure divided by another's says something of them. */
     public boolean isComparable() {
-        return !List.of(
-                        COMPILERS,
-                        LEASES_LEFT,
-                        LEASES_LOST,
-                        ELECTIONS,
-                        SNAPSHOTS,
-                        FAILURES,
-                        OTHER_RESULTS,
-                        STOLEN,
-                        OTHERS)
-                .contains(this);
+        return !List.of(COMPILERS, FAILURES, OTHER_RESULTS, STOLEN, OTHERS).contains(this);
     }
 
     /** Whether the figure depends on how far the JIT compilers have got. */
@@ -98,8 +78,7 @@ public enum Figure {
     }
 
     public boolean higherIsBetter() {
-        return List.of(RATE, COMPUTED_RATE, STREAMED, RATE_KEPT, RATE_GROWN, WAITING)
-                .contains(this);
+        return List.of(RATE, COMPUTED_RATE, RATE_GROWN).contains(this);
     }
 
     /** What a run under load tells. */

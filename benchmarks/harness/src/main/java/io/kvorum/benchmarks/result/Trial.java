@@ -33,11 +33,6 @@ public interface Trial {
         }
     }
 
-    /** How many members a server needs for it. */
-    default int membersMin() {
-        return 1;
-    }
-
     /** What each server does once before the first round. */
     default void prepare(ServerCommand command) throws InterruptedException {}
 

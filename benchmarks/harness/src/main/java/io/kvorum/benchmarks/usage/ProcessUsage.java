@@ -80,19 +80,6 @@ public final class ProcessUsage {
         return 1024 * number(read(pid, "status"), "RssAnon:");
     }
 
-    /** How many files, connections among them, a process may have open. */
-    public static long openFilesMax(long pid) {
-        if (!HAS_PROC) {
-            return Long.MAX_VALUE;
-        }
-        return read(pid, "limits")
-                .lines()
-                .filter(line -> line.startsWith("Max open files"))
-                .mapToLong(line -> Long.parseLong(line.split(" {2,}")[1]))
-                .findFirst()
-                .orElse(Long.MAX_VALUE);
-    }
-
     /** The number in the line that begins with the name. */
     private static long number(String file, String name) {
         return file.lines()

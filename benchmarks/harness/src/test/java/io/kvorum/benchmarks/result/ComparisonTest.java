@@ -57,19 +57,6 @@ final class ComparisonTest {
     }
 
     @Test
-    void howAServerKeepsItsRateIsOneFigurePerServer() {
-        Comparison comparison = new Comparison(List.of("kvorum", "etcd"));
-        comparison.add("before", "kvorum", Figure.of(measured(10_000, 1, 1, 0)));
-        comparison.add("after", "kvorum", Figure.of(measured(9_000, 1, 1, 0)));
-        comparison.add("before", "etcd", Figure.of(measured(10_000, 1, 1, 0)));
-        comparison.add("after", "etcd", Figure.of(measured(6_800, 1, 1, 0)));
-        assertThat(comparison.kept("before", "after"))
-                .isEqualTo("kvorum: rate of after is 0.90 × that of before\n"
-                        + "etcd: rate of after is 0.68 × that of before\n");
-        assertThat(comparison.kept("before", "never")).isEmpty();
-    }
-
-    @Test
     void figuresCanHaveALineEach() {
         Comparison comparison = new Comparison(List.of("kvorum", "etcd"));
         comparison.add("cold", "kvorum", Map.of(Figure.FIRST_PUT, 1.0, Figure.FAILURES, 1.0));

@@ -1,5 +1,8 @@
 package io.kvorum.benchmarks.interfaces;
 
+import io.kvorum.benchmarks.load.BlockingClient;
+import java.util.function.Predicate;
+
 import com.google.common.base.Preconditions;
 import com.google.common.collect.Iterables;
 import io.kvorum.api.etcdserverpb.MemberAddRequest;
@@ -84,11 +87,13 @@ final class Joiner implements AutoCloseable {
 
     private void awaitApplied() {
         long committed = store.client().status().getRaftIndex();
+        Predicate<BlockingClient> hasApplied = client -> {
+            // Without a write after its snapshot, a new member of etcd may never become ready.
+            store.client().deleteUnder("no-such-keys/");
+            return client.status().getRaftAppliedIndex() >= committed;
+        };
         Preconditions.checkState(
-                member().await(
-                                client -> client.status().getRaftAppliedIndex() >= committed,
-                                POLL_MILLISECONDS,
-                                Store.TIMEOUT_SECONDS),
+                member().await(hasApplied, POLL_MILLISECONDS, Store.TIMEOUT_SECONDS),
                 "the new member has not caught up:\n%s",
                 member().log());
     }

@@ -38,12 +38,13 @@ public final class RpcRows {
         try (Closer closer = Closer.create()) {
             List<Store> stores = Store.start(products, closer);
             boolean secure = stores.get(0).address().tls();
+            // First, because a new member of etcd that needs a snapshot can take seven seconds to become ready.
+            if (!secure) {
+                run(List.of(new Script(Store.ROOT, AdminCalls::voters)), Size.SMALL, stores, turns);
+            }
             for (Store store : stores) {
                 turns.warmUp(store.server());
                 store.addUsers(secure);
-            }
-            if (!secure) {
-                run(List.of(new Script(Store.ROOT, AdminCalls::voters)), Size.SMALL, stores, turns);
             }
             for (Size size : Size.values()) {
                 for (Store store : stores) {
@@ -51,7 +52,6 @@ public final class RpcRows {
                 }
                 run(SCRIPTS, size, stores, turns);
             }
-            // Last, because a new member of etcd cannot catch up with hundreds of membership changes.
             run(List.of(new Script(Store.ROOT, AdminCalls::learners)), Size.SMALL, stores, turns);
         }
     }

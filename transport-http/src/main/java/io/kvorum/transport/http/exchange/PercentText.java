@@ -1,6 +1,5 @@
 package io.kvorum.transport.http.exchange;
 
-import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.CharsetDecoder;
@@ -23,20 +22,23 @@ public final class PercentText {
      * @throws IllegalArgumentException if an escape is broken; the message is that of Go's library
      */
     public static String decode(String text, boolean plusIsBlank) {
-        if (isPlain(text, plusIsBlank)) {
-            return text;
-        }
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream(text.length());
-        for (int i = 0; i < text.length(); i++) {
-            char character = text.charAt(i);
-            if (character == '%') {
-                bytes.write(escaped(text, i));
+        byte[] bytes = text.getBytes(StandardCharsets.ISO_8859_1);
+        int length = 0;
+        int highBits = 0;
+        for (int i = 0; i < bytes.length; i++) {
+            byte next = bytes[i];
+            if (next == '%') {
+                next = (byte) escaped(text, i);
                 i += ESCAPE_LENGTH - 1;
-            } else {
-                bytes.write(character == '+' && plusIsBlank ? ' ' : character);
+            } else if (next == '+' && plusIsBlank) {
+                next = ' ';
             }
+            highBits |= next;
+            bytes[length++] = next;
         }
-        return characters(bytes.toByteArray());
+        return highBits < 0
+                ? characters(ByteBuffer.wrap(bytes, 0, length))
+                : new String(bytes, 0, length, StandardCharsets.ISO_8859_1);
     }
 
     /**
@@ -64,16 +66,6 @@ public final class PercentText {
         }
     }
 
-    private static boolean isPlain(String text, boolean plusIsBlank) {
-        for (int i = 0; i < text.length(); i++) {
-            char character = text.charAt(i);
-            if (character == '%' || character >= 0x80 || character == '+' && plusIsBlank) {
-                return false;
-            }
-        }
-        return true;
-    }
-
     private static int escaped(String text, int start) {
         int end = Math.min(text.length(), start + ESCAPE_LENGTH);
         int high = end - start < ESCAPE_LENGTH ? -1 : hexadecimal(text.charAt(start + 1));
@@ -88,10 +80,9 @@ public final class PercentText {
         return digit < 0x80 ? Character.digit(digit, 16) : -1;
     }
 
-    private static String characters(byte[] bytes) {
+    private static String characters(ByteBuffer in) {
         CharsetDecoder decoder = StandardCharsets.UTF_8.newDecoder();
-        ByteBuffer in = ByteBuffer.wrap(bytes);
-        CharBuffer out = CharBuffer.allocate(bytes.length);
+        CharBuffer out = CharBuffer.allocate(in.remaining());
         CoderResult result = decoder.decode(in, out, true);
         while (result.isMalformed()) {
             for (int i = 0; i < result.length(); i++) {

@@ -53,7 +53,8 @@ public final class JsonParts {
     public void append(String text) throws IOException {
         ByteArrayOutputStream quoted = new ByteArrayOutputStream(text.length() + 2);
         try (JsonGenerator json = JSON.createGenerator(quoted)) {
-            json.writeString(text);
+            // Jackson reads an array several times faster than a string.
+            json.writeString(text.toCharArray(), 0, text.length());
         }
         generator.flush();
         part.writeBytes(quoted.toByteArray(), 1, quoted.size() - 2);

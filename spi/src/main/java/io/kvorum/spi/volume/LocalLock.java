@@ -38,7 +38,7 @@ final class LocalLock implements VolumeLock {
     private static final int LOCKED_BYTES = 2;
     private static final int LENGTH_MIN = 32;
     private static final int LENGTH_MAX = 256;
-    private static final long RENEWAL_MILLISECONDS = 100;
+    private static final long RENEWAL_MILLISECONDS = 1_000;
 
     private final Path file;
     private final String claim;

@@ -104,6 +104,16 @@ final class LauncherIT {
         }
     }
 
+    @Test
+    void onlySavingASnapshotUsesTheC2Compiler() throws Exception {
+        String line = "KVORUMCTL_JAVA_OPTS='-XX:+PrintCommandLineFlags -version' \"$0\" --endpoints=a ";
+
+        assertThat(run("sh", "-c", line + "snapshot save a.db", PROGRAM.toString()).output())
+                .contains("-XX:TieredStopAtLevel=4");
+        assertThat(run("sh", "-c", line + "get snapshot", PROGRAM.toString()).output())
+                .contains("-XX:TieredStopAtLevel=1");
+    }
+
     /** No class of a server: a command must not wait for what it does not need. */
     @Test
     void noServerIsOnTheClassPath() throws Exception {

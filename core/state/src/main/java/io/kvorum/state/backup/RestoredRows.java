@@ -60,7 +60,8 @@ final class RestoredRows implements SortedRows {
         if (!deletion && revision.length() != REVISION_BYTES || revision.get(SUB_REVISION_AT - 1) != '_') {
             throw new InvalidStateException("the key of history row " + revision + " is not a revision");
         }
-        KeyValue pair = RestoredState.parsed("a pair", () -> KeyValue.parseFrom(row.toByteBuffer()));
+        KeyValue pair = RestoredState.parsed(
+                "a pair", () -> KeyValue.parser().parseFrom(row.array(), row.offset(), row.length()));
         if (pair.getKey().isEmpty()) {
             return false;
         }

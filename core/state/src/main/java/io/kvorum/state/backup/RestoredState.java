@@ -97,13 +97,9 @@ public final class RestoredState {
     }
 
     private long newestRevision() {
-        long newest = 1;
-        try (RowCursor rows = image.rows("key")) {
-            while (rows.next()) {
-                newest = rows.key().toByteBuffer().getLong();
-            }
+        try (RowCursor rows = image.descendingRows("key")) {
+            return rows.next() ? rows.key().toByteBuffer().getLong() : 1;
         }
-        return newest;
     }
 
     private void raise(ClusterState cluster, Bytes key) {

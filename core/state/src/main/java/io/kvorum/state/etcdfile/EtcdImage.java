@@ -2,7 +2,6 @@ package io.kvorum.state.etcdfile;
 
 import io.kvorum.spi.Bytes;
 import io.kvorum.spi.storage.RowCursor;
-import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Map;
 import java.util.Set;
@@ -26,7 +25,7 @@ public final class EtcdImage {
      */
     public EtcdImage(ImageBytes file) {
         this.pages = ImagePages.of(file);
-        try (TreeWalk names = new TreeWalk(pages, pages.page(pages.root()))) {
+        try (TreeWalk names = new TreeWalk(pages, pages.page(pages.root()), false)) {
             while (names.next()) {
                 if (names.flags() != PageDraft.BUCKET || names.value().length() < BUCKET_HEADER_BYTES) {
                     throw InvalidImageException.damaged("the bucket list has an entry that is not a bucket");
@@ -38,18 +37,25 @@ public final class EtcdImage {
 
     /** The rows of a bucket in ascending order; none if there is no such bucket. */
     public RowCursor rows(String bucket) {
+        return new TreeWalk(pages, root(bucket), false);
+    }
+
+    /** The same in descending order. */
+    public RowCursor descendingRows(String bucket) {
+        return new TreeWalk(pages, root(bucket), true);
+    }
+
+    private ImagePage root(String bucket) {
         Bytes value = buckets.get(bucket);
         if (value == null) {
-            return new TreeWalk(pages, null);
+            return null;
         }
-        ByteBuffer bytes = value.toByteBuffer().order(ByteOrder.LITTLE_ENDIAN);
-        long root = bytes.getLong(0);
+        long root = value.toByteBuffer().order(ByteOrder.LITTLE_ENDIAN).getLong(0);
         if (root != 0) {
-            return new TreeWalk(pages, pages.page(root));
+            return pages.page(root);
         }
         // A small bucket lies in its name's row, as a page that ends with its last element (F53).
-        return new TreeWalk(
-                pages, new ImagePage(bytes.slice(BUCKET_HEADER_BYTES, value.length() - BUCKET_HEADER_BYTES)));
+        return new ImagePage(value.slice(BUCKET_HEADER_BYTES, value.length() - BUCKET_HEADER_BYTES));
     }
 
     /** Length of the image in bytes; the file may be longer. */

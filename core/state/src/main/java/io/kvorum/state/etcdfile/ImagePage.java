@@ -11,12 +11,14 @@ final class ImagePage {
     private static final int BRANCH = 1;
     private static final int LEAF = 2;
 
+    private final Bytes content;
     private final ByteBuffer bytes;
     private final boolean leaf;
     private final int count;
 
-    ImagePage(ByteBuffer content) {
-        bytes = content.order(ByteOrder.LITTLE_ENDIAN);
+    ImagePage(Bytes content) {
+        this.content = content;
+        bytes = content.toByteBuffer().order(ByteOrder.LITTLE_ENDIAN);
         if (bytes.limit() < HEADER_BYTES) {
             throw InvalidImageException.damaged("a page has only " + bytes.limit() + " bytes");
         }
@@ -44,8 +46,9 @@ final class ImagePage {
         return bytes.getInt(at(element));
     }
 
+    /** A copy, because a storage holds the keys of many rows at once, and each would keep a page of large values in the heap. */
     Bytes key(int element) {
-        return part(element, 0, number(element, leaf ? 8 : 4));
+        return Bytes.wrap(part(element, 0, number(element, leaf ? 8 : 4)).toByteArray());
     }
 
     /** In a leaf. */
@@ -64,9 +67,7 @@ final class ImagePage {
         if (start + length > bytes.limit()) {
             throw InvalidImageException.damaged("an element extends past the end of its page");
         }
-        byte[] part = new byte[(int) length];
-        bytes.get((int) start, part);
-        return Bytes.wrap(part);
+        return content.slice((int) start, (int) length);
     }
 
     private long number(int element, int offset) {

@@ -1,5 +1,6 @@
 package io.kvorum.state.etcdfile;
 
+import io.kvorum.spi.Bytes;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 
@@ -8,7 +9,6 @@ final class ImagePages {
     /** A row is not longer than what etcd takes as a request, which nobody sets higher. */
     private static final long PAGE_WITH_CONTINUATIONS_MAX = 1L << 30;
 
-    private static final int HEADER_BYTES = 16;
     private static final long PAGES_FIRST = 2;
 
     private final ImageBytes file;
@@ -57,15 +57,16 @@ final class ImagePages {
                     "page " + id + " is referenced, but the file has only " + meta.pageCount() + " pages");
         }
         long position = id * meta.pageBytes();
-        ByteBuffer header = bytes(file, position, HEADER_BYTES);
-        long pages = 1 + Integer.toUnsignedLong(header.getInt(12));
-        if (header.getLong(0) != id) {
-            throw InvalidImageException.damaged("page " + id + " has the ID " + header.getLong(0) + " in its header");
+        ByteBuffer first = bytes(file, position, meta.pageBytes());
+        long pages = 1 + Integer.toUnsignedLong(first.getInt(12));
+        if (first.getLong(0) != id) {
+            throw InvalidImageException.damaged("page " + id + " has the ID " + first.getLong(0) + " in its header");
         }
         if (pages > meta.pageCount() - id || pages * meta.pageBytes() > PAGE_WITH_CONTINUATIONS_MAX) {
             throw InvalidImageException.damaged("page " + id + " claims to span " + pages + " pages");
         }
-        return new ImagePage(bytes(file, position, (int) (pages * meta.pageBytes())));
+        ByteBuffer all = pages == 1 ? first : bytes(file, position, (int) (pages * meta.pageBytes()));
+        return new ImagePage(Bytes.wrap(all.array()));
     }
 
     /** As many bytes as were asked for; those behind the end are zero, which is nothing valid. */

@@ -12,6 +12,7 @@ final class TreeWalk implements RowCursor {
     private static final int DEPTH_MAX = 64;
 
     private final ImagePages pages;
+    private final boolean descending;
     private final Deque<Place> path = new ArrayDeque<>();
     private final BitSet seen = new BitSet();
     private Bytes key;
@@ -29,8 +30,9 @@ final class TreeWalk implements RowCursor {
     }
 
     /** @param root null for no rows */
-    TreeWalk(ImagePages pages, ImagePage root) {
+    TreeWalk(ImagePages pages, ImagePage root, boolean descending) {
         this.pages = pages;
+        this.descending = descending;
         if (root != null) {
             path.push(new Place(root));
         }
@@ -43,13 +45,18 @@ final class TreeWalk implements RowCursor {
             if (place.next == place.page.count()) {
                 path.pop();
             } else if (place.page.isLeaf()) {
-                take(place.page, place.next++);
+                take(place.page, advance(place));
                 return true;
             } else {
-                descend(place.page.child(place.next++));
+                descend(place.page.child(advance(place)));
             }
         }
         return false;
+    }
+
+    private int advance(Place place) {
+        int step = place.next++;
+        return descending ? place.page.count() - 1 - step : step;
     }
 
     private void take(ImagePage leaf, int element) {
@@ -57,7 +64,7 @@ final class TreeWalk implements RowCursor {
         key = leaf.key(element);
         value = leaf.value(element);
         flags = leaf.flags(element);
-        if (before != null && before.compareTo(key) >= 0) {
+        if (before != null && (descending ? key.compareTo(before) : before.compareTo(key)) >= 0) {
             throw InvalidImageException.damaged("the keys " + before + " and " + key + " are out of order");
         }
     }

@@ -12,10 +12,12 @@ import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
@@ -58,13 +60,18 @@ class EtcdFileTest {
         ImageWalk walk = new ImageWalk(image);
         assertThat(walk.rowsOf("key")).isEqualTo(count);
         assertThat(walk.reached()).as("pages").isEqualTo(image.length / 4096 - 2);
-        assertThat(keysOf(image)).isEqualTo(keys);
+        assertThat(keysOf(image, EtcdImage::rows)).isEqualTo(keys);
+        Collections.reverse(keys);
+        assertThat(keysOf(image, EtcdImage::descendingRows)).isEqualTo(keys);
     }
 
     /** One changed bit, or an end that is missing, is found or harmless, and never takes the reader's thread or memory. */
     @Property(tries = 500)
     void f66_aDamagedFileIsRefusedOrReadToItsEnd(
-            @ForAll @IntRange(max = 10_000_000) int place, @ForAll @IntRange(max = 7) int bit, @ForAll boolean cut) {
+            @ForAll @IntRange(max = 10_000_000) int place,
+            @ForAll @IntRange(max = 7) int bit,
+            @ForAll boolean cut,
+            @ForAll boolean descending) {
         List<Bytes> keys = new ArrayList<>();
         for (int i = 0; i < 400; i++) {
             keys.add(Bytes.wrap(ByteBuffer.allocate(17).putInt(i).array()));
@@ -76,15 +83,17 @@ class EtcdFileTest {
             damaged[at] ^= (byte) (1 << bit);
         }
         try {
-            assertThat(keysOf(damaged).size()).isLessThanOrEqualTo(65_535);
+            assertThat(keysOf(damaged, descending ? EtcdImage::descendingRows : EtcdImage::rows)
+                            .size())
+                    .isLessThanOrEqualTo(65_535);
         } catch (InvalidImageException refused) {
             assertThat(refused.getMessage()).isNotEmpty();
         }
     }
 
-    private static List<Bytes> keysOf(byte[] image) {
+    private static List<Bytes> keysOf(byte[] image, BiFunction<EtcdImage, String, RowCursor> walk) {
         List<Bytes> keys = new ArrayList<>();
-        try (RowCursor rows = new EtcdImage(new HeapImage(image)).rows("key")) {
+        try (RowCursor rows = walk.apply(new EtcdImage(new HeapImage(image)), "key")) {
             while (rows.next()) {
                 keys.add(rows.key());
             }

@@ -18,6 +18,9 @@ final class PageFile implements AutoCloseable {
     private final VolumeFile reader;
     private volatile long length;
 
+    /** The file has only holes from here on, which {@link #ensureLength} has made. */
+    private volatile long writtenLength;
+
     /** Opens it; it is made if it is missing. */
     PageFile(Volume files, Path path) throws IOException {
         this.files = files;
@@ -25,10 +28,16 @@ final class PageFile implements AutoCloseable {
         this.file = files.open(path, Volume.Mode.CREATE);
         this.reader = files.open(path, Volume.Mode.READ_UNINTERRUPTIBLY);
         this.length = file.length() / Page.SIZE * Page.SIZE;
+        this.writtenLength = length;
     }
 
     long length() {
         return length;
+    }
+
+    /** Whether a page lies behind all that the file had when it was opened, and all that was written since. */
+    boolean isUnwritten(long number) {
+        return number << Page.SHIFT >= writtenLength;
     }
 
     /** Makes room up to {@code bytes}, in steps, since each changes what the file system keeps of the file. */
@@ -43,6 +52,7 @@ final class PageFile implements AutoCloseable {
 
     /** Writes whole pages at a place that {@link #ensureLength} made. */
     void write(ByteBuffer pages, long firstPage) throws IOException {
+        writtenLength = Math.max(writtenLength, (firstPage << Page.SHIFT) + pages.remaining());
         file.write(pages, firstPage << Page.SHIFT);
     }
 

@@ -98,7 +98,7 @@ public final class PageReader {
     }
 
     private byte[] copy(long number, long seal, byte[] buffer) {
-        byte[] copy = number << Page.SHIFT < data.length() ? data.copyPage(number, buffer) : PagedVolume.ZERO_PAGE;
+        byte[] copy = data.isUnwritten(number) ? PagedVolume.ZERO_PAGE : data.copyPage(number, buffer);
         // What is asked of the table afterwards must not be older than the copy
         VarHandle.acquireFence();
         return copy != null && PageChecksum.isOf(copy, PageTable.checksum(seal)) ? copy : null;

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kvorum.spi.storage.StorageCorruptionException;
 import io.kvorum.spi.storage.StorageException;
+import io.kvorum.spi.volume.VolumeDecorator;
 import io.kvorum.spi.volume.VolumeFile;
+import io.kvorum.spi.volume.VolumeFileDecorator;
 import io.kvorum.spi.volume.VolumeFullException;
 import io.kvorum.storage.mapdb.disk.FreeSpace;
 import io.kvorum.storage.mapdb.disk.StorageSettings;
@@ -18,6 +20,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -187,6 +190,35 @@ final class PageStoreTest {
                     .hasMessageContaining("snapshot is no longer valid");
             assertThat(volume.getLong(0)).isEqualTo(2);
             assertThat(damages).isEmpty();
+        }
+    }
+
+    @Test
+    void pagesThatTheFileHasGrownByAreNotReadBeforeTheirFirstWrite() throws IOException {
+        AtomicInteger reads = new AtomicInteger();
+        VolumeDecorator counting = new VolumeDecorator(files) {
+            @Override
+            public VolumeFile open(Path path, Mode mode) throws IOException {
+                return new VolumeFileDecorator(super.open(path, mode)) {
+                    @Override
+                    public boolean read(ByteBuffer target, long position) throws IOException {
+                        reads.incrementAndGet();
+                        return super.read(target, position);
+                    }
+                };
+            }
+        };
+        try (PageStore store = PageStore.create(counting, directory, SETTINGS, 99, onDamage)) {
+            JournaledVolume volume = new JournaledVolume(store);
+            volume.ensureAvailable(BYTES);
+            for (long at = 0; at < BYTES; at += Page.SIZE) {
+                volume.putLong(at, 7);
+                store.commit(volume.freeze(0));
+            }
+            assertThat(reads).hasValue(0);
+
+            assertThat(volume.getLong(BYTES - Page.SIZE)).isEqualTo(7);
+            assertThat(reads).hasValue(1);
         }
     }
 

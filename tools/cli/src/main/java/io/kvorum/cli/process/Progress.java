@@ -63,11 +63,10 @@ public final class Progress implements AutoCloseable {
     }
 
     private boolean isDue() {
-        long now = System.nanoTime();
-        if (!isShown || now - last < INTERVAL) {
+        if (!isShown || System.nanoTime() - last < INTERVAL) {
             return false;
         }
-        last = now;
+        last = System.nanoTime();
         return true;
     }
 

@@ -7,9 +7,7 @@ import io.kvorum.spi.ComponentException;
 import io.kvorum.spi.storage.RowCursor;
 import io.kvorum.state.etcdfile.Bucket;
 import java.nio.charset.StandardCharsets;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.function.LongConsumer;
 import java.util.regex.Pattern;
 import java.util.zip.CRC32C;
@@ -21,7 +19,7 @@ final class Content {
     private static final Bytes STORAGE_VERSION = Bytes.utf8("storageVersion");
 
     private final CRC32C hash = new CRC32C();
-    private final Set<Bytes> liveKeys = new HashSet<>();
+    private final LiveKeys liveKeys = new LiveKeys();
     private long revision;
     private String version = "";
 
@@ -59,18 +57,18 @@ final class Content {
             throw new ComponentException("the file is damaged: history row " + row + " has an invalid revision");
         }
         revision = row.toByteBuffer().getLong();
-        Bytes key;
+        byte[] key;
         try {
-            key = Bytes.wrap(KeyValue.parseFrom(value.toByteBuffer()).getKey().toByteArray());
+            key = KeyValue.parser()
+                    .parseFrom(value.array(), value.offset(), value.length())
+                    .getKey()
+                    .toByteArray();
         } catch (InvalidProtocolBufferException damaged) {
             throw new ComponentException(
                     "the file is damaged: the change at revision " + revision + " cannot be parsed");
         }
-        if (row.length() > REVISION_BYTES && row.get(REVISION_BYTES) == 't') {
-            liveKeys.remove(key);
-        } else {
-            liveKeys.add(key);
-        }
+        boolean deleted = row.length() > REVISION_BYTES && row.get(REVISION_BYTES) == 't';
+        liveKeys.set(key, !deleted);
     }
 
     long hash() {
@@ -82,7 +80,7 @@ final class Content {
     }
 
     int keys() {
-        return liveKeys.size();
+        return liveKeys.count();
     }
 
     String version() {

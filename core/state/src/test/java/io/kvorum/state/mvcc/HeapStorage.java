@@ -72,7 +72,20 @@ public final class HeapStorage implements StorageBackend {
 
     @Override
     public LoadedRows load(SortedRows rows) {
-        throw new UnsupportedOperationException();
+        WriteBatch loaded = new WriteBatch();
+        while (rows.next()) {
+            loaded.put(rows.keyspace(), rows.key(), rows.value());
+        }
+        return new LoadedRows() {
+            @Override
+            public void install() {
+                keyspaces.clear();
+                apply(loaded);
+            }
+
+            @Override
+            public void close() {}
+        };
     }
 
     @Override

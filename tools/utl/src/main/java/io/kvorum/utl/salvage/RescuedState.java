@@ -69,8 +69,7 @@ final class RescuedState implements FirstState {
         return kept;
     }
 
-    @Override
-    public SortedRows rows(Membership founders) {
+    private SortedRows rows(Membership founders) {
         return switch (plan.base()) {
             case STORAGE -> new RescuedRows(rowsOfStorage(), EngineRows.keyspaces(), hole -> {});
             case SNAPSHOT -> rowsOf(plan.snapshot().orElseThrow(), founders);
@@ -91,8 +90,9 @@ final class RescuedState implements FirstState {
     }
 
     @Override
-    public void complete(StorageBackend target, Membership founders) {
+    public ReplicatedState fill(StorageBackend target, Membership founders) {
         StorageBackend marked = ReplicatedState.marked(target, List.of());
+        marked.replaceAll(rows(founders));
         HoleFiller filler = new HoleFiller(storage, marked, compacted(marked));
         if (plan.base() == Plan.Base.STORAGE && storage.lacks(EngineRows.KEYS)) {
             plan.snapshot()
@@ -111,6 +111,7 @@ final class RescuedState implements FirstState {
             USERS.forEach(users -> leftUsersOut |= deleteAll(state.storage(), users, KeyRange.ALL, members));
         }
         state.storage().apply(members);
+        return ReplicatedState.open(target);
     }
 
     private static void visitHistory(SortedRows rows, RowVisitor visitor) {

@@ -28,9 +28,10 @@ if not "%_kv_given:+UseParallelGC=%"=="%_kv_given%" set "_kv_collector="
 if not "%_kv_given:+UseZGC=%"=="%_kv_given%" set "_kv_collector="
 if not "%_kv_given:+UseShenandoahGC=%"=="%_kv_given%" set "_kv_collector="
 
+rem The inlining limits are those of conf\jvm.options, which explains them.
 rem Java converts its arguments to the system's code page. With this copy, the program notices if characters were lost.
 set _kv_arguments=%*
-"%_kv_java%" %_kv_collector% -XX:-UsePerfData -Djdk.console=java.base ^
+"%_kv_java%" %_kv_collector% -XX:-UsePerfData -XX:FreqInlineSize=150 -XX:InlineSmallCode=1000 -Djdk.console=java.base ^
   --add-opens=java.base/java.lang.reflect=ALL-UNNAMED --add-opens=java.base/sun.nio.ch=ALL-UNNAMED ^
   --add-exports=java.base/jdk.internal.ref=ALL-UNNAMED --enable-native-access=ALL-UNNAMED ^
   -Dsun.misc.unsafe.memory.access=allow "-Dkvorum.home=%_kv_home%" ^

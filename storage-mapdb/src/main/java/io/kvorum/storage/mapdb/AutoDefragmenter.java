@@ -79,9 +79,15 @@ final class AutoDefragmenter {
             if (!storage.usable().isCounted()) {
                 storage.locked(current -> current.beginCount(this::requireOpen)).run();
             }
-            Generation generation = storage.usable();
-            long unused = generation.unusedTreeBytes();
-            long copied = generation.rebuiltBytes(storage.factory().usesValueFiles());
+            Generation generation;
+            long unused;
+            long copied;
+            // These sizes are read from the data file, which a replacement of the rows would otherwise close.
+            try (Reading reading = storage.read()) {
+                generation = reading.generation();
+                unused = generation.unusedTreeBytes();
+                copied = generation.rebuiltBytes(storage.factory().usesValueFiles());
+            }
             long free = storage.space().bytes();
             boolean due = isDue(generation.wastedBytes(), copied, free) || isUrgent(unused, copied, free);
             if (enabled && due && (!backingOff || (postponed && free < WRITABLE_BYTES))) {

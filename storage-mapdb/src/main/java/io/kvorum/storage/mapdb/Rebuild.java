@@ -84,7 +84,10 @@ final class Rebuild implements Runnable {
         if (sharesValues && requested) {
             collector.defragment(this::requireWanted);
         }
-        long copied = storage.usable().rebuiltBytes(sharesValues);
+        long copied;
+        try (Reading reading = storage.read()) {
+            copied = reading.generation().rebuiltBytes(sharesValues);
+        }
         if (!requested && storage.space().bytes() >= AutoDefragmenter.WRITABLE_BYTES) {
             // An automatic rebuild must not make the member reject writes, but may end that.
             reserve = Math.min(

@@ -4,17 +4,12 @@ import io.kvorum.api.rpc.Services;
 import io.kvorum.engine.Engine;
 import io.kvorum.engine.EngineParts;
 import io.kvorum.engine.StorageStack;
-import io.kvorum.engine.config.Authentication;
 import io.kvorum.engine.config.Checkpointing;
-import io.kvorum.engine.config.CompactionPace;
-import io.kvorum.engine.config.EngineConfig;
-import io.kvorum.engine.config.HistoryRetention;
 import io.kvorum.engine.config.JoinPolicy;
 import io.kvorum.engine.config.Limits;
 import io.kvorum.engine.config.MemberIdentity;
 import io.kvorum.engine.config.Reconfiguration;
 import io.kvorum.engine.config.SnapshotLoading;
-import io.kvorum.engine.config.Timing;
 import io.kvorum.engine.config.Upkeep;
 import io.kvorum.engine.export.ExportSettings;
 import io.kvorum.engine.origin.OriginGate;
@@ -23,7 +18,6 @@ import io.kvorum.engine.timing.TimedWalOpener;
 import io.kvorum.spi.MemberId;
 import io.kvorum.spi.ServiceLookup;
 import io.kvorum.spi.config.Config;
-import io.kvorum.spi.config.ConfigKey;
 import io.kvorum.spi.consensus.Bootstrap;
 import io.kvorum.spi.consensus.Consensus;
 import io.kvorum.spi.consensus.ConsensusContext;
@@ -31,8 +25,6 @@ import io.kvorum.spi.consensus.ConsensusFactory;
 import io.kvorum.spi.consensus.Member;
 import io.kvorum.spi.consensus.Membership;
 import io.kvorum.spi.export.Exporter;
-import io.kvorum.spi.export.ExporterContext;
-import io.kvorum.spi.keys.KeyReader;
 import io.kvorum.spi.peer.PeerTransport;
 import io.kvorum.spi.runtime.LaneKind;
 import io.kvorum.spi.runtime.NodeRuntime;
@@ -70,8 +62,6 @@ import java.util.stream.Stream;
 public final class SimulatedNode {
     public static final long CLUSTER_ID = 0xc1;
 
-    private static final int REQUEST_BYTES_MAX = 64 * 1024;
-
     /** Some dozen writes, so that most restarts read a checkpoint. */
     private static final int CHECKPOINT_BYTES = 16 * 1024;
 
@@ -80,9 +70,6 @@ public final class SimulatedNode {
 
     /** About a second of entries, so that the slowest disks reach it. */
     private static final int APPLIED_AHEAD_BYTES = 64 * 1024;
-
-    private static final Authentication AUTHENTICATION =
-            new Authentication(new QuickHash(), 4, Authentication.DEFAULT.tokens(), false);
 
     private final Simulation simulation;
     private final SimulatedNetwork network;
@@ -120,7 +107,7 @@ public final class SimulatedNode {
     private Reconfiguration reconfiguration = new Reconfiguration(true, 1, JoinPolicy.DEFAULT);
     private Optional<Duration> reclaimRetention = Optional.empty();
     // Without the cache every read goes through index and storage, and nothing hangs on cache admission.
-    private Limits limits = limits(Limits.NO_QUOTA, Long.MAX_VALUE);
+    private Limits limits = NodeConfigs.limits(Limits.NO_QUOTA, Long.MAX_VALUE);
 
     /** A node that is a cluster by itself. */
     public SimulatedNode(Simulation simulation, SimulatedNetwork network, Parts parts, MemberId id) {
@@ -205,7 +192,7 @@ public final class SimulatedNode {
 
     /** Sets the quota, the memory limit and {@code --auto-reclaim}. Takes effect at the next start. */
     public void setSpace(long quotaBytes, long memoryBytes, Optional<Duration> retention) {
-        limits = limits(quotaBytes, memoryBytes);
+        limits = NodeConfigs.limits(quotaBytes, memoryBytes);
         reclaimRetention = retention;
     }
 
@@ -460,11 +447,14 @@ public final class SimulatedNode {
         if (!exporters.isEmpty()) {
             engineParts.exporters(new ExportSettings(exporters, EXPORT_HISTORY_BYTES, exportPositions));
         }
-        engine = new Engine(engineConfig(), runtime, engineParts);
+        MemberIdentity member =
+                new MemberIdentity(id, CLUSTER_ID, name, List.of("http://client-" + id + ":2379"), "3.7.1");
+        engine = new Engine(
+                NodeConfigs.engine(member, limits, reclaimRetention, reconfiguration, upkeep), runtime, engineParts);
         consensus = watch.watch(
                 id,
                 consensusFactory.create(
-                        consensusConfig(consensusFactory),
+                        NodeConfigs.consensus(consensusFactory, parts.consensusSettings()),
                         new NodeConsensusContext(
                                 bootstrap, replay -> log = new LimitedLog(wal.open(replay)), watch.watch(id, peers))));
         if (!consensusFactory.allowsSecondLife()) {
@@ -483,17 +473,6 @@ public final class SimulatedNode {
         forced = false;
     }
 
-    private Config consensusConfig(ConsensusFactory factory) {
-        Config.Builder config = Config.builder(factory.configKeys());
-        for (ConfigKey<?> key : factory.configKeys()) {
-            String text = parts.consensusSettings().get(key.name());
-            if (text != null) {
-                config.parse(key, text);
-            }
-        }
-        return config.build();
-    }
-
     /** Ends the present life without warning. */
     public void crash(CrashLoss loss) {
         if (runtime != null) {
@@ -504,42 +483,15 @@ public final class SimulatedNode {
         end();
     }
 
-    private EngineConfig engineConfig() {
-        return new EngineConfig(
-                new MemberIdentity(id, CLUSTER_ID, name, List.of("http://client-" + id + ":2379"), "3.7.1"),
-                new Timing(
-                        Duration.ofMillis(100),
-                        Duration.ofSeconds(1),
-                        Duration.ofMinutes(10),
-                        Duration.ofSeconds(1),
-                        Duration.ofMinutes(1)),
-                limits,
-                new CompactionPace(50, Duration.ofMillis(10), HistoryRetention.ALL, reclaimRetention),
-                reconfiguration,
-                AUTHENTICATION,
-                upkeep);
-    }
-
-    private record NodeExporterContext(NodeRuntime runtime, long clusterId, MemberId memberId, KeyReader keys)
-            implements ExporterContext {
-        @Override
-        public ServiceLookup services() {
-            return ServiceLookup.ofClassPath();
-        }
-
-        @Override
-        public Optional<Path> pluginDirectory() {
-            return Optional.empty();
-        }
-    }
-
     private StorageContext storageContext() {
-        return new FixedStorageContext(runtime, directory.resolve("storage"), Engine.keyspaces(), REQUEST_BYTES_MAX)
+        return new FixedStorageContext(
+                        runtime, directory.resolve("storage"), Engine.keyspaces(), NodeConfigs.REQUEST_BYTES_MAX)
                 .withVolume(disk.volume());
     }
 
     private WalContext walContext() {
-        return new FixedWalContext(runtime, directory.resolve("wal"), Engine.commandBytesMax(REQUEST_BYTES_MAX))
+        return new FixedWalContext(
+                        runtime, directory.resolve("wal"), Engine.commandBytesMax(NodeConfigs.REQUEST_BYTES_MAX))
                 .withVolume(disk.volume());
     }
 
@@ -614,10 +566,5 @@ public final class SimulatedNode {
         public ServiceLookup services() {
             return ServiceLookup.ofClassPath();
         }
-    }
-
-    private static Limits limits(long quotaBytes, long memoryBytes) {
-        return new Limits(
-                REQUEST_BYTES_MAX, 128, quotaBytes, 0, memoryBytes, Long.MAX_VALUE, Long.MAX_VALUE, Long.MAX_VALUE);
     }
 }

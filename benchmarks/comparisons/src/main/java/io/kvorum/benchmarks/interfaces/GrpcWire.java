@@ -1,6 +1,5 @@
 package io.kvorum.benchmarks.interfaces;
 
-import com.google.common.collect.Iterators;
 import com.google.protobuf.Message;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
@@ -12,6 +11,7 @@ import io.grpc.stub.ClientCalls;
 import io.kvorum.api.rpc.Rpc;
 import io.kvorum.benchmarks.load.BlockingClient;
 import io.kvorum.benchmarks.load.RawCalls;
+import java.util.Iterator;
 import java.util.concurrent.TimeUnit;
 
 /** RPCs over gRPC. */
@@ -31,9 +31,14 @@ record GrpcWire(Channel channel) implements Wire {
                 token.isEmpty() ? channel : ClientInterceptors.intercept(channel, BlockingClient.withToken(token));
         return isLast -> {
             try (Context.CancellableContext call = Context.current().withCancellation()) {
-                call.run(() -> Iterators.any(
-                        ClientCalls.blockingServerStreamingCall(asUser, method, options, bytes),
-                        response -> isLast.test(message -> message.mergeFrom(response))));
+                call.run(() -> {
+                    Iterator<byte[]> responses =
+                            ClientCalls.blockingServerStreamingCall(asUser, method, options, bytes);
+                    for (boolean ended = false; !ended && responses.hasNext(); ) {
+                        byte[] response = responses.next();
+                        ended = isLast.test(message -> message.mergeFrom(response));
+                    }
+                });
             }
         };
     }

@@ -1,19 +1,17 @@
 package io.kvorum.benchmarks.interfaces;
 
-import io.kvorum.benchmarks.load.BlockingClient;
-import java.util.function.Predicate;
-
 import com.google.common.base.Preconditions;
-import com.google.common.collect.Iterables;
 import io.kvorum.api.etcdserverpb.MemberAddRequest;
 import io.kvorum.api.etcdserverpb.MemberAddResponse;
 import io.kvorum.api.etcdserverpb.MemberRemoveRequest;
 import io.kvorum.api.etcdserverpb.MoveLeaderRequest;
 import io.kvorum.api.etcdserverpb.StatusResponse;
+import io.kvorum.benchmarks.load.BlockingClient;
 import io.kvorum.benchmarks.server.MeasuredMember;
 import io.kvorum.benchmarks.server.MeasuredServer;
 import java.io.IOException;
 import java.net.ServerSocket;
+import java.util.function.Predicate;
 
 /** A learner that joins a store without authentication, and is removed again when it is closed. */
 final class Joiner implements AutoCloseable {
@@ -47,7 +45,10 @@ final class Joiner implements AutoCloseable {
 
     /** The value of a flag in a member's command. */
     static String flag(MeasuredMember member, String name) {
-        return Iterables.getLast(Iterables.filter(member.command(), word -> word.startsWith(name + "=")))
+        return member.command().stream()
+                .filter(word -> word.startsWith(name + "="))
+                .reduce((earlier, later) -> later)
+                .orElseThrow()
                 .substring(name.length() + 1);
     }
 

@@ -35,7 +35,7 @@ public final class RecoveryRows {
                 API,
                 Size.SMALL,
                 products,
-                (product, timer) -> embeddedStart(product, product == products.get(0), timer));
+                (product, timer) -> embeddedStart(product, product.equals(products.get(0)), timer));
         for (Size size : Size.values()) {
             try (Closer closer = Closer.create()) {
                 List<Store> stores = Store.start(products, closer);

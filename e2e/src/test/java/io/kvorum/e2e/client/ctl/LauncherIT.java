@@ -108,7 +108,8 @@ final class LauncherIT {
     void onlySavingASnapshotUsesTheC2Compiler() throws Exception {
         String line = "KVORUMCTL_JAVA_OPTS='-XX:+PrintCommandLineFlags -version' \"$0\" --endpoints=a ";
 
-        assertThat(run("sh", "-c", line + "snapshot save a.db", PROGRAM.toString()).output())
+        assertThat(run("sh", "-c", line + "snapshot save a.db", PROGRAM.toString())
+                        .output())
                 .contains("-XX:TieredStopAtLevel=4");
         assertThat(run("sh", "-c", line + "get snapshot", PROGRAM.toString()).output())
                 .contains("-XX:TieredStopAtLevel=1");

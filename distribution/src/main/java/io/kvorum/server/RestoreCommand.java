@@ -15,7 +15,6 @@ import io.kvorum.server.plugin.PluginRegistry;
 import io.kvorum.server.wiring.Restoration;
 import io.kvorum.spi.ComponentException;
 import io.kvorum.spi.config.ConfigKey;
-import io.kvorum.state.ReplicatedState;
 import io.kvorum.state.backup.InvalidStateException;
 import io.kvorum.state.backup.RestoredState;
 import io.kvorum.state.etcdfile.EtcdImage;
@@ -148,9 +147,7 @@ final class RestoreCommand {
             EtcdImage image = new EtcdImage(snapshot);
             NodeIdentity member = new Restoration(
                             configuration,
-                            (storage, founders) -> ReplicatedState.create(
-                                    storage,
-                                    new RestoredState(image, founders, bumpRevision, Release.ETCD_VERSION).rows()))
+                            founders -> new RestoredState(image, founders, bumpRevision, Release.ETCD_VERSION).rows())
                     .run();
             return RestoreReport.of(
                     file.toString(), configuration.dataDirectory(), member.memberId(), member.clusterId());

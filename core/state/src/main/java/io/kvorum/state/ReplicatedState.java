@@ -107,15 +107,6 @@ public final class ReplicatedState {
         return new ReplicatedState(marked(storage, List.of()), StateContext.alone());
     }
 
-    /** Like {@link #open}, but fills an empty storage first. The rows are indexed while they are stored, instead of being read back. */
-    public static ReplicatedState create(StorageBackend storage, SortedRows rows) {
-        ReplicatedState state = open(storage);
-        try (LoadedRows loaded = state.load(rows)) {
-            loaded.install();
-        }
-        return state;
-    }
-
     /** Keys refer to leases, so leases are loaded first. */
     private List<ReplicatedPart> parts(StateContext context, RetryWindow retries) {
         Supplier<Header> newest = () -> context.header().get().withRevision(keys.currentRevision());

@@ -13,13 +13,11 @@ import io.kvorum.spi.MemberId;
 import io.kvorum.spi.consensus.Member;
 import io.kvorum.spi.consensus.Membership;
 import io.kvorum.spi.storage.StorageBackend;
-import io.kvorum.spi.storage.StoredRows;
 import io.kvorum.spi.storage.WriteBatch;
 import io.kvorum.state.command.Operations;
 import io.kvorum.state.mvcc.HeapStorage;
 import io.kvorum.state.origin.Origin;
 import io.kvorum.state.origin.RestoredOrigin;
-import io.kvorum.state.schema.EngineRows;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -52,31 +50,11 @@ final class RestoredOriginTest {
 
     @Test
     void itChangesWithEverythingThatClientsCanObserve() {
-        assertThat(changes().map(RestoredOriginTest::originAfter)).doesNotHaveDuplicates();
-    }
-
-    /** Earlier releases computed it from a state that they had read back from the storage. */
-    @Test
-    void itIsTheSameForAStateThatWasNotReadBack() {
-        changes().forEach(change -> {
-            ReplicatedState created = ReplicatedState.create(
-                    new HeapStorage(), new StoredRows(filled(state -> {}), EngineRows.keyspaces()));
-            change.accept(created);
-
-            assertThat(originOf(created)).isEqualTo(originAfter(change));
-        });
-    }
-
-    private static Stream<Consumer<ReplicatedState>> changes() {
-        return Stream.of(
+        Stream<Consumer<ReplicatedState>> changes = Stream.of(
                 state -> {},
                 state -> put(state, "one"),
                 state -> put(state, "two"),
                 state -> compact(state, 4),
-                state -> {
-                    state.keys().skipTo(1_000);
-                    state.apply(List.of());
-                },
                 state -> Entries.apply(
                         state,
                         Operations.LEASE_GRANT,
@@ -90,6 +68,8 @@ final class RestoredOriginTest {
                                 .setMemberID(1)
                                 .setAlarm(AlarmType.NOSPACE)
                                 .build()));
+
+        assertThat(changes.map(RestoredOriginTest::originAfter)).doesNotHaveDuplicates();
     }
 
     @Test
@@ -107,11 +87,9 @@ final class RestoredOriginTest {
     }
 
     private static Origin originAfter(Consumer<ReplicatedState> change) {
-        return originOf(ReplicatedState.open(filled(change)));
-    }
-
-    private static Origin originOf(ReplicatedState state) {
-        return Origin.in(RestoredOrigin.record(state, FOUNDERS).removed()).orElseThrow();
+        return Origin.in(RestoredOrigin.record(ReplicatedState.open(filled(change)), FOUNDERS)
+                        .removed())
+                .orElseThrow();
     }
 
     private static StorageBackend filled(Consumer<ReplicatedState> change) {

@@ -36,15 +36,14 @@ import io.kvorum.spi.volume.VolumeFullException;
 import io.kvorum.state.ReplicatedState;
 import io.kvorum.state.mvcc.OfflineCheckpoint;
 import io.kvorum.state.origin.RestoredOrigin;
+import io.kvorum.state.schema.EngineRows;
 import io.kvorum.state.schema.FilteredRows;
+import io.kvorum.state.schema.MarkedStorage;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.CompletionException;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Makes the data directory of a member that founds a new cluster with a state from elsewhere, such as a snapshot. The member lives for a
@@ -89,24 +88,22 @@ public final class Restoration {
 
     private NodeIdentity run(UnfinishedMember member, boolean keep) {
         try (OpenResources resources = new OpenResources()) {
-            RestoringModule restoring = new RestoringModule(state);
             // Nothing is made before it is asked for: the engine reads its state when it is made, and that is to be
             // there.
             Injector injector = Guice.createInjector(
                     Stage.DEVELOPMENT,
                     new BaseModule(configuration, resources),
                     MemberModule.byReflection(new MemberModule(configuration, resources)),
-                    MemberModule.byReflection(restoring));
+                    MemberModule.byReflection(new RestoringModule(state)));
             Founder founder = injector.getInstance(Founder.class);
             StorageBackend storage = injector.getInstance(StorageBackend.class);
+            fill(storage, founder.members(), member);
             if (!keep) {
-                fill(storage, founder.members(), member);
                 storage.close();
                 return founder.birth().identity();
             }
+            Birth birth = injector.getInstance(Birth.class);
             DataDirectory directory = injector.getInstance(DataDirectory.class);
-            // No variable holds the state, so that its index can be collected before the engine loads its own.
-            restoring.birth = complete(fill(storage, founder.members(), member), founder, directory);
             CleanStop.record(directory); // The storage is complete, although this member never becomes ready.
             ConsensusStartup.run(injector);
             awaitLog(
@@ -116,8 +113,8 @@ public final class Restoration {
                     member);
             directory.noteWalDirectory();
             directory.endRestoration();
-            return founder.birth().identity();
-        } catch (ProvisionException | StorageException | CompletionException failure) {
+            return birth.identity();
+        } catch (ProvisionException | StorageException failure) {
             requireWanted(member);
             if (isFullDisk(failure)) {
                 throw new ComponentException(
@@ -185,7 +182,6 @@ public final class Restoration {
     /** What a member has that lives for a moment, besides what every one has. */
     private static final class RestoringModule extends AbstractModule {
         private final FirstState state;
-        private @Nullable Birth birth;
 
         RestoringModule(FirstState state) {
             this.state = state;
@@ -221,38 +217,36 @@ public final class Restoration {
             return new Founder(Birth.ofRestored(configuration, directory, new SystemNameService()));
         }
 
-        /** Requested once the storage is filled. */
+        /** Requested once the storage is filled. Consensus must found the cluster with the membership that holds the origin. */
         @Provides
-        Birth birth() {
-            return Objects.requireNonNull(birth);
+        @Singleton
+        Birth birth(Founder founder, StorageBackend storage, DataDirectory directory, Configuration configuration) {
+            ReplicatedState restored = ReplicatedState.open(storage);
+            Membership founders = RestoredOrigin.record(restored, founder.members());
+            storage.flush().toCompletableFuture().join();
+            OfflineCheckpoint.writeIfDue(
+                    restored.keys(),
+                    storage,
+                    restored.leases().unordered(),
+                    directory.checkpoint(),
+                    configuration.get(PartSettings.INDEX_CHECKPOINT_BYTES));
+            return new Birth(founder.birth().identity(), new Bootstrap.New(founders));
         }
     }
 
-    private ReplicatedState fill(StorageBackend storage, Membership founders, UnfinishedMember member) {
+    private void fill(StorageBackend storage, Membership founders, UnfinishedMember member) {
         try {
             if (!storage.limits().durable()) {
                 throw new ComponentException("the storage is not durable; choose another one with --storage");
             }
-            ReplicatedState filled = state.fill(new InterruptibleStorage(storage, member), founders);
+            new MarkedStorage(storage, EngineRows.ALL).replaceAll(whileWanted(state.rows(founders), member));
+            state.complete(new InterruptibleStorage(storage, member), founders);
             requireWanted(member);
-            return filled;
+            storage.flush().toCompletableFuture().join();
         } catch (RuntimeException failure) {
             storage.close();
             throw failure;
         }
-    }
-
-    /** Records the origin, and saves the key index. Consensus must found the cluster with the membership that holds the origin. */
-    private Birth complete(ReplicatedState restored, Founder founder, DataDirectory directory) {
-        Membership founders = RestoredOrigin.record(restored, founder.members());
-        restored.storage().flush().toCompletableFuture().join();
-        OfflineCheckpoint.writeIfDue(
-                restored.keys(),
-                restored.storage(),
-                restored.leases().unordered(),
-                directory.checkpoint(),
-                configuration.get(PartSettings.INDEX_CHECKPOINT_BYTES));
-        return new Birth(founder.birth().identity(), new Bootstrap.New(founders));
     }
 
     /** The log is told of the state by its first sync, which the directory notes. */

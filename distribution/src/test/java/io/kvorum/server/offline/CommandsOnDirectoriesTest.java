@@ -4,14 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.kvorum.api.answer.Rows;
 import io.kvorum.server.Kvorum;
+import io.kvorum.server.offline.MemberFiles.FirstState;
 import io.kvorum.spi.Bytes;
+import io.kvorum.spi.consensus.Membership;
 import io.kvorum.spi.storage.Keyspace;
 import io.kvorum.spi.storage.SortedRows;
-import io.kvorum.state.ReplicatedState;
+import io.kvorum.spi.storage.StorageBackend;
 import io.kvorum.state.schema.EngineRows;
 import io.kvorum.tck.DirectoryCopy;
+import io.kvorum.utl.member.NoRows;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -359,11 +361,19 @@ final class CommandsOnDirectoriesTest {
     @Test
     void ofAMemberThatIsInterruptedNothingIsLeft() {
         Path made = directory.resolve("new");
-        assertThatThrownBy(() -> MemberFiles.ofServer().found(List.of("--data-dir=" + made), (storage, founders) -> {
-                    assertThat(made.resolve("member")).exists();
-                    // Not INT, which a JVM ignores that a shell has started in the background
-                    Signal.raise(new Signal("TERM"));
-                    return ReplicatedState.create(storage, new EndlessRows());
+        assertThatThrownBy(() -> MemberFiles.ofServer().found(List.of("--data-dir=" + made), new FirstState() {
+                    @Override
+                    public SortedRows rows(Membership founders) {
+                        assertThat(made.resolve("member")).exists();
+                        // Not INT, which a JVM ignores that a shell has started in the background
+                        Signal.raise(new Signal("TERM"));
+                        return new EndlessRows();
+                    }
+
+                    @Override
+                    public void complete(StorageBackend storage, Membership founders) {
+                        throw new IllegalStateException("they have no end");
+                    }
                 }))
                 .isInstanceOf(EndedEarlyException.class)
                 .hasMessage("interrupted; the partial output was removed");
@@ -373,10 +383,17 @@ final class CommandsOnDirectoriesTest {
     @Test
     void anEndlessReplayCanBeInterrupted() {
         Path made = directory.resolve("new");
-        assertThatThrownBy(() -> MemberFiles.ofServer().rehearse(List.of("--data-dir=" + made), (storage, founders) -> {
-                    Signal.raise(new Signal("TERM"));
-                    storage.replaceAll(new EndlessRows());
-                    throw new IllegalStateException("the rows have no end");
+        assertThatThrownBy(() -> MemberFiles.ofServer().rehearse(List.of("--data-dir=" + made), new FirstState() {
+                    @Override
+                    public SortedRows rows(Membership founders) {
+                        return new NoRows();
+                    }
+
+                    @Override
+                    public void complete(StorageBackend storage, Membership founders) {
+                        Signal.raise(new Signal("TERM"));
+                        storage.replaceAll(new EndlessRows());
+                    }
                 }))
                 .isInstanceOf(EndedEarlyException.class);
         assertThat(made).doesNotExist();
@@ -407,7 +424,7 @@ final class CommandsOnDirectoriesTest {
 
         @Override
         public Bytes value() {
-            return Bytes.wrap(Rows.encode(new byte[1], 1, revision, revision, new byte[0], 0));
+            return Bytes.utf8("value");
         }
     }
 

@@ -4,8 +4,8 @@ import io.kvorum.spi.ComponentException;
 import io.kvorum.spi.MemberId;
 import io.kvorum.spi.ServiceLookup;
 import io.kvorum.spi.consensus.Membership;
+import io.kvorum.spi.storage.SortedRows;
 import io.kvorum.spi.storage.StorageBackend;
-import io.kvorum.state.ReplicatedState;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -45,13 +45,18 @@ public interface MemberFiles {
     @FunctionalInterface
     interface FirstState {
         /**
-         * Writes the rows.
+         * The rows; read once, by one thread.
          *
-         * @param storage is empty; the caller flushes and closes it
          * @param founders the members of the new cluster, which the rows must list
-         * @return a state that matches the rows, and has not begun a compaction. After a direct change to the storage, open a new one
          */
-        ReplicatedState fill(StorageBackend storage, Membership founders);
+        SortedRows rows(Membership founders);
+
+        /**
+         * Modifies the written rows before the member first starts. Afterwards they must still list the founders.
+         *
+         * @param storage contains all rows; the caller closes it
+         */
+        default void complete(StorageBackend storage, Membership founders) {}
 
         /** The identity that the member keeps; empty if the settings determine the founders of the new cluster. */
         default Optional<KeptMember> kept() {

@@ -72,20 +72,7 @@ public final class HeapStorage implements StorageBackend {
 
     @Override
     public LoadedRows load(SortedRows rows) {
-        WriteBatch loaded = new WriteBatch();
-        while (rows.next()) {
-            loaded.put(rows.keyspace(), rows.key(), rows.value());
-        }
-        return new LoadedRows() {
-            @Override
-            public void install() {
-                keyspaces.clear();
-                apply(loaded);
-            }
-
-            @Override
-            public void close() {}
-        };
+        throw new UnsupportedOperationException();
     }
 
     @Override

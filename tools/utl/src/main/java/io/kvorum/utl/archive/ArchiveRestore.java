@@ -75,14 +75,12 @@ final class ArchiveRestore {
         List<String> settings = new ArrayList<>(destination.settings());
         PLUGIN_FLAGS.stream().filter(line::isGiven).forEach(flag -> settings.add("--" + flag + "=" + line.text(flag)));
         MemberIdentity member = Work.memberFiles(line, invocation)
-                .found(settings, new ReplayedState((storage, founders) -> {
-                    ReplicatedState state = ReplicatedState.open(storage);
+                .found(settings, new ReplayedState((state, founders) -> {
                     long bump = replay(point, state, members > 1);
                     WriteBatch batch = new WriteBatch();
                     NewHistory.forgetRemovedMembers(state.storage(), batch);
                     NewHistory.begin(state, founders, bump, batch);
                     state.storage().apply(batch);
-                    return ReplicatedState.open(storage);
                 }));
         Path receipt = invocation.file(destination.directory()).resolve(RestoreReceipt.FILE);
         Volumes.replace(

@@ -36,11 +36,9 @@ record Workspace(Path directory, MemberFiles files) implements AutoCloseable {
 
     /** Runs a task on an empty state, which is deleted afterwards. */
     void run(Task task) {
-        files.rehearse(List.of("--data-dir=" + directory.resolve("state")), new ReplayedState((storage, founders) -> {
-            ReplicatedState state = ReplicatedState.open(storage);
-            task.run(state);
-            return state;
-        }));
+        files.rehearse(
+                List.of("--data-dir=" + directory.resolve("state")),
+                new ReplayedState((state, founders) -> task.run(state)));
     }
 
     /** A file that is deleted with the workspace, unless it has been moved away. */

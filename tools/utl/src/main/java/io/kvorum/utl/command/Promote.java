@@ -26,7 +26,6 @@ import io.kvorum.utl.member.NewHistory;
 import io.kvorum.utl.member.NewMember;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.List;
 
 /** {@code promote}: creates a new cluster's member from the data of a stopped standby. */
 public final class Promote implements Action {
@@ -121,14 +120,17 @@ public final class Promote implements Action {
     /** The standby's rows with the new members. */
     private record PromotedState(SortedRows all, long bump) implements MemberFiles.FirstState {
         @Override
-        public ReplicatedState fill(StorageBackend storage, Membership founders) {
-            ReplicatedState.marked(storage, List.of()).replaceAll(all);
+        public SortedRows rows(Membership founders) {
+            return all;
+        }
+
+        @Override
+        public void complete(StorageBackend storage, Membership founders) {
             WriteBatch batch = new WriteBatch();
             NewHistory.forgetRemovedMembers(storage, batch);
             NewHistory.forgetAlarms(storage, batch);
             NewHistory.begin(ReplicatedState.open(storage), founders, bump, batch);
             storage.apply(batch);
-            return ReplicatedState.open(storage);
         }
     }
 }

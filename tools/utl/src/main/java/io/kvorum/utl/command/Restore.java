@@ -11,7 +11,6 @@ import io.kvorum.server.offline.RestoreReport;
 import io.kvorum.server.offline.SnapshotFile;
 import io.kvorum.spi.ComponentException;
 import io.kvorum.spi.storage.SortedRows;
-import io.kvorum.state.ReplicatedState;
 import io.kvorum.state.backup.RestoredState;
 import io.kvorum.state.etcdfile.EtcdImage;
 import io.kvorum.state.schema.FilteredRows;
@@ -39,11 +38,10 @@ final class Restore implements Action {
                 file.verify();
             }
             EtcdImage image = new EtcdImage(file);
-            MemberIdentity member = Work.memberFiles(line, invocation)
-                    .found(destination.settings(), (storage, founders) -> {
-                        RestoredState state = new RestoredState(image, founders, bump, Versions.ETCD);
-                        return ReplicatedState.create(storage, withProgress(state.rows(), image.bytes(), progress));
-                    });
+            MemberIdentity member = Work.memberFiles(line, invocation).found(destination.settings(), founders -> {
+                RestoredState state = new RestoredState(image, founders, bump, Versions.ETCD);
+                return withProgress(state.rows(), image.bytes(), progress);
+            });
             if (!invocation.isExact()) {
                 progress.close();
                 invocation

@@ -9,6 +9,7 @@ import io.kvorum.spi.consensus.CommittedEntry;
 import io.kvorum.spi.consensus.Membership;
 import io.kvorum.spi.storage.RowCursor;
 import io.kvorum.spi.storage.SortedRows;
+import io.kvorum.spi.storage.StorageBackend;
 import io.kvorum.spi.volume.Volume;
 import io.kvorum.state.Applied;
 import io.kvorum.state.ReplicatedState;
@@ -168,9 +169,10 @@ final class EtcdSource implements AutoCloseable {
         return new RestoredState(image, founders, 0, serverVersion).rows();
     }
 
-    /** Replays the requests that the database lacks into a state that holds {@link #rows}. */
-    void replayLog(ReplicatedState state) throws IOException {
+    /** Replays the requests that the database lacks into a storage that holds {@link #rows}, and returns the resulting state. */
+    ReplicatedState replayLog(StorageBackend storage) throws IOException {
         requireUnmodified();
+        ReplicatedState state = ReplicatedState.open(storage);
         long base = state.applied().index();
         long term = state.applied().term();
         BatchedReplay replay = new BatchedReplay(state, this::countDenied);
@@ -182,6 +184,7 @@ final class EtcdSource implements AutoCloseable {
             }
         });
         replay.flush();
+        return state;
     }
 
     /** The lock does not cover the database: a starting etcd commits to it before it finds the log locked. */

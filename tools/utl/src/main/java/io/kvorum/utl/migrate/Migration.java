@@ -11,6 +11,7 @@ import io.kvorum.server.offline.StoppedMember;
 import io.kvorum.spi.ComponentException;
 import io.kvorum.spi.MemberId;
 import io.kvorum.spi.consensus.Membership;
+import io.kvorum.spi.storage.SortedRows;
 import io.kvorum.spi.storage.StorageBackend;
 import io.kvorum.spi.storage.StorageSnapshot;
 import io.kvorum.spi.storage.WriteBatch;
@@ -86,13 +87,16 @@ public record Migration(MemberFiles files, Place place, boolean withoutLog, Opti
             long[] revision = new long[1];
             MemberIdentity made = files.found(settings, new FirstState() {
                 @Override
-                public ReplicatedState fill(StorageBackend storage, Membership founders) {
+                public SortedRows rows(Membership founders) {
+                    return source.rows(founders, Versions.ETCD);
+                }
+
+                @Override
+                public void complete(StorageBackend storage, Membership founders) {
                     try {
-                        ReplicatedState state = ReplicatedState.create(storage, source.rows(founders, Versions.ETCD));
-                        source.replayLog(state);
+                        ReplicatedState state = source.replayLog(storage);
                         bump(state, source.isLogBehind() || SoleMember.mayLag(source.memberId(), source.members()));
                         revision[0] = state.keys().currentRevision();
-                        return state;
                     } catch (IOException failure) {
                         throw FileFailure.of(logDirectory(), failure);
                     }
@@ -136,13 +140,16 @@ public record Migration(MemberFiles files, Place place, boolean withoutLog, Opti
             try (StorageSnapshot rows = member.storage().snapshot()) {
                 MemberIdentity made = files.found(member.settingsOfCopy(settings), new FirstState() {
                     @Override
-                    public ReplicatedState fill(StorageBackend storage, Membership founders) {
-                        ReplicatedState copied =
-                                ReplicatedState.create(storage, new AllRows(rows, EngineRows.keyspaces()));
+                    public SortedRows rows(Membership founders) {
+                        return new AllRows(rows, EngineRows.keyspaces());
+                    }
+
+                    @Override
+                    public void complete(StorageBackend storage, Membership founders) {
+                        ReplicatedState copied = ReplicatedState.open(storage);
                         WriteBatch members = new WriteBatch();
                         copied.cluster().applyMembership(founders, members);
                         copied.storage().apply(members);
-                        return copied;
                     }
 
                     @Override

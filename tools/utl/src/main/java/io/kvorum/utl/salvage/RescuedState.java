@@ -69,7 +69,8 @@ final class RescuedState implements FirstState {
         return kept;
     }
 
-    private SortedRows rows(Membership founders) {
+    @Override
+    public SortedRows rows(Membership founders) {
         return switch (plan.base()) {
             case STORAGE -> new RescuedRows(rowsOfStorage(), EngineRows.keyspaces(), hole -> {});
             case SNAPSHOT -> rowsOf(plan.snapshot().orElseThrow(), founders);
@@ -90,9 +91,8 @@ final class RescuedState implements FirstState {
     }
 
     @Override
-    public ReplicatedState fill(StorageBackend target, Membership founders) {
+    public void complete(StorageBackend target, Membership founders) {
         StorageBackend marked = ReplicatedState.marked(target, List.of());
-        marked.replaceAll(rows(founders));
         HoleFiller filler = new HoleFiller(storage, marked, compacted(marked));
         if (plan.base() == Plan.Base.STORAGE && storage.lacks(EngineRows.KEYS)) {
             plan.snapshot()
@@ -111,7 +111,6 @@ final class RescuedState implements FirstState {
             USERS.forEach(users -> leftUsersOut |= deleteAll(state.storage(), users, KeyRange.ALL, members));
         }
         state.storage().apply(members);
-        return ReplicatedState.open(target);
     }
 
     private static void visitHistory(SortedRows rows, RowVisitor visitor) {

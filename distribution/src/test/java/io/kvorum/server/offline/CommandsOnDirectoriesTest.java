@@ -238,6 +238,28 @@ final class CommandsOnDirectoriesTest {
         }
     }
 
+    /** A founder of the new cluster may have such an ID. */
+    @Test
+    void aNewClusterForgetsTheMembersThatTheSourceHasRemoved() {
+        String id;
+        try (Kvorum server = Kvorum.embedded()
+                .dataDirectory(directory.resolve("old"))
+                .setting("listen-peer-urls", "http://127.0.0.1:0")
+                .port(0)
+                .start()) {
+            String to = " --endpoints=" + server.clientEndpoint();
+            id = CommandRun.ctl(directory, "member add gone --learner --peer-urls=http://127.0.0.1:1" + to)
+                    .replaceFirst("(?s)Member +(\\w+) .*", "$1");
+            CommandRun.ctl(directory, "member remove " + id + to);
+        }
+        assertThat(CommandRun.utl(directory, "inspect old members").out()).contains(id);
+
+        CommandRun migrated = CommandRun.utl(directory, "migrate old -o new --wal=file --initial-cluster-token=other");
+
+        assertThat(migrated.status()).as(migrated.error()).isZero();
+        assertThat(CommandRun.utl(directory, "inspect new members").out()).doesNotContain(id);
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"migrate damaged", "migrate damaged --storage=mapdb"})
     void migrateRequiresTheLogUnlessAFlagSaysOtherwise(String command) throws IOException {

@@ -46,9 +46,8 @@ final class ImagePage {
         return bytes.getInt(at(element));
     }
 
-    /** A copy, because a storage holds the keys of many rows at once, and each would keep a page of large values in the heap. */
     Bytes key(int element) {
-        return Bytes.wrap(part(element, 0, number(element, leaf ? 8 : 4)).toByteArray());
+        return part(element, 0, number(element, leaf ? 8 : 4));
     }
 
     /** In a leaf. */
@@ -67,7 +66,8 @@ final class ImagePage {
         if (start + length > bytes.limit()) {
             throw InvalidImageException.damaged("an element extends past the end of its page");
         }
-        return content.slice((int) start, (int) length);
+        // A copy, because a slice would keep the whole page in the heap.
+        return Bytes.wrap(content.slice((int) start, (int) length).toByteArray());
     }
 
     private long number(int element, int offset) {

@@ -2,7 +2,6 @@ package io.kvorum.utl.command;
 
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.BitSet;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 
@@ -18,7 +17,6 @@ final class LiveKeys {
     private final long seed = ThreadLocalRandom.current().nextLong();
 
     private final List<byte[]> keys = new ArrayList<>();
-    private final BitSet deleted = new BitSet();
 
     /** Linear probing. An entry is a key's hash in the upper 32 bits, and 1 + its position in {@link #keys}; 0 is a free slot. */
     private long[] table = new long[16];
@@ -26,24 +24,49 @@ final class LiveKeys {
     /** Records a put or a deletion. Keeps the array. */
     void set(byte[] key, boolean live) {
         long hash = hash(key);
-        int slot = (int) hash & (table.length - 1);
-        for (; table[slot] != 0; slot = (slot + 1) & (table.length - 1)) {
-            int position = (int) table[slot] - 1;
-            if (table[slot] >>> Integer.SIZE == hash && Arrays.equals(keys.get(position), key)) {
-                deleted.set(position, !live);
-                return;
+        int slot = slotOf(key, hash);
+        if (live && table[slot] == 0) {
+            keys.add(key);
+            table[slot] = hash << Integer.SIZE | keys.size();
+            if (keys.size() > table.length / 4 * 3) {
+                grow();
             }
-        }
-        deleted.set(keys.size(), !live);
-        keys.add(key);
-        table[slot] = hash << Integer.SIZE | keys.size();
-        if (keys.size() > table.length / 4 * 3) {
-            grow();
+        } else if (!live && table[slot] != 0) {
+            remove(slot);
         }
     }
 
     int count() {
-        return keys.size() - deleted.cardinality();
+        return keys.size();
+    }
+
+    /** The key's slot, or the free one that it would take. */
+    private int slotOf(byte[] key, long hash) {
+        int slot = (int) hash & (table.length - 1);
+        while (table[slot] != 0
+                && !(table[slot] >>> Integer.SIZE == hash && Arrays.equals(keys.get((int) table[slot] - 1), key))) {
+            slot = (slot + 1) & (table.length - 1);
+        }
+        return slot;
+    }
+
+    /** The last key takes the free position, and the entries that had to probe past the slot move up. */
+    private void remove(int slot) {
+        int position = (int) table[slot];
+        byte[] last = keys.get(keys.size() - 1);
+        table[slotOf(last, hash(last))] -= keys.size() - position;
+        keys.set(position - 1, last);
+        keys.remove(keys.size() - 1);
+        int mask = table.length - 1;
+        int free = slot;
+        for (int next = (slot + 1) & mask; table[next] != 0; next = (next + 1) & mask) {
+            int home = (int) (table[next] >>> Integer.SIZE);
+            if (((next - home) & mask) >= ((next - free) & mask)) {
+                table[free] = table[next];
+                free = next;
+            }
+        }
+        table[free] = 0;
     }
 
     private void grow() {

@@ -26,8 +26,8 @@ final class LiveKeysProperties {
             } else {
                 model.remove(key);
             }
+            assertThat(keys.count()).isEqualTo(model.size());
         }
-        assertThat(keys.count()).isEqualTo(model.size());
     }
 
     /** Among this many random keys, about 30 pairs have the same 32-bit hash. */

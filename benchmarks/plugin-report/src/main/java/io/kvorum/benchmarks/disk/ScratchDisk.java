@@ -60,16 +60,23 @@ public class ScratchDisk implements AutoCloseable {
 
     /** Grows a ballast file to this size, or until the disk is full. */
     public final void occupy(long bytes) {
-        byte[] block = new byte[BLOCK_BYTES];
+        for (int size = BLOCK_BYTES; size >= PAGE_BYTES; size /= 2) {
+            occupy(bytes, size);
+        }
+    }
+
+    /** Appends blocks of one size. Returns false if the file system has refused one. */
+    private boolean occupy(long bytes, int blockBytes) {
+        byte[] block = new byte[blockBytes];
         try (RandomAccessFile file = new RandomAccessFile(ballast().toFile(), "rw")) {
             file.seek(file.length());
-            for (int size = BLOCK_BYTES; size >= PAGE_BYTES; size /= 2) {
-                while (file.length() + size <= bytes && freeBytes() >= size) {
-                    file.write(block, 0, size);
-                }
+            while (file.length() + blockBytes <= bytes && freeBytes() >= blockBytes) {
+                file.write(block);
             }
+            return true;
         } catch (IOException full) {
-            // Another process took the last bytes.
+            // Another process took the last bytes, or XFS needs some of them for the write's metadata.
+            return false;
         }
     }
 
@@ -81,6 +88,9 @@ public class ScratchDisk implements AutoCloseable {
                 throw new IllegalStateException("cannot fill " + root + ": " + freeBytes() + " bytes remain free");
             }
             occupy(Long.MAX_VALUE);
+            if (!occupy(Long.MAX_VALUE, PAGE_BYTES)) {
+                return;
+            }
         }
     }
 

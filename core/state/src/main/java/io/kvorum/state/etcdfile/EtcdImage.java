@@ -2,6 +2,7 @@ package io.kvorum.state.etcdfile;
 
 import io.kvorum.spi.Bytes;
 import io.kvorum.spi.storage.RowCursor;
+import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Map;
 import java.util.Set;
@@ -50,12 +51,13 @@ public final class EtcdImage {
         if (value == null) {
             return null;
         }
-        long root = value.toByteBuffer().order(ByteOrder.LITTLE_ENDIAN).getLong(0);
+        ByteBuffer bytes = value.toByteBuffer().order(ByteOrder.LITTLE_ENDIAN);
+        long root = bytes.getLong(0);
         if (root != 0) {
             return pages.page(root);
         }
         // A small bucket lies in its name's row, as a page that ends with its last element (F53).
-        return new ImagePage(value.slice(BUCKET_HEADER_BYTES, value.length() - BUCKET_HEADER_BYTES));
+        return new ImagePage(bytes.slice(BUCKET_HEADER_BYTES, value.length() - BUCKET_HEADER_BYTES));
     }
 
     /** Length of the image in bytes; the file may be longer. */

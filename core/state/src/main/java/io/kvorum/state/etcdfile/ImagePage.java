@@ -11,14 +11,12 @@ final class ImagePage {
     private static final int BRANCH = 1;
     private static final int LEAF = 2;
 
-    private final Bytes content;
     private final ByteBuffer bytes;
     private final boolean leaf;
     private final int count;
 
-    ImagePage(Bytes content) {
-        this.content = content;
-        bytes = content.toByteBuffer().order(ByteOrder.LITTLE_ENDIAN);
+    ImagePage(ByteBuffer content) {
+        bytes = content.order(ByteOrder.LITTLE_ENDIAN);
         if (bytes.limit() < HEADER_BYTES) {
             throw InvalidImageException.damaged("a page has only " + bytes.limit() + " bytes");
         }
@@ -66,8 +64,9 @@ final class ImagePage {
         if (start + length > bytes.limit()) {
             throw InvalidImageException.damaged("an element extends past the end of its page");
         }
-        // A copy, because a slice would keep the whole page in the heap.
-        return Bytes.wrap(content.slice((int) start, (int) length).toByteArray());
+        byte[] part = new byte[(int) length];
+        bytes.get((int) start, part);
+        return Bytes.wrap(part);
     }
 
     private long number(int element, int offset) {

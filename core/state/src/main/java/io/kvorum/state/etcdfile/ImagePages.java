@@ -1,6 +1,5 @@
 package io.kvorum.state.etcdfile;
 
-import io.kvorum.spi.Bytes;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 
@@ -65,8 +64,7 @@ final class ImagePages {
         if (pages > meta.pageCount() - id || pages * meta.pageBytes() > PAGE_WITH_CONTINUATIONS_MAX) {
             throw InvalidImageException.damaged("page " + id + " claims to span " + pages + " pages");
         }
-        ByteBuffer all = pages == 1 ? first : bytes(file, position, (int) (pages * meta.pageBytes()));
-        return new ImagePage(Bytes.wrap(all.array()));
+        return new ImagePage(pages == 1 ? first : bytes(file, position, (int) (pages * meta.pageBytes())));
     }
 
     /** As many bytes as were asked for; those behind the end are zero, which is nothing valid. */

@@ -164,6 +164,7 @@
     <bcrypt.version>0.10.2</bcrypt.version>
     <jjwt.version>0.13.0</jjwt.version>
     <snakeyaml.version>2.7</snakeyaml.version>
+    <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
     <ratis.version>3.3.0</ratis.version>
     <postgresql.version>42.7.15</postgresql.version>
     <checker-qual.version>3.43.0</checker-qual.version>
@@ -535,6 +536,11 @@
         <groupId>at.favre.lib</groupId>
         <artifactId>bcrypt</artifactId>
         <version>${bcrypt.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.snakeyaml</groupId>
+        <artifactId>snakeyaml-engine</artifactId>
+        <version>${snakeyaml-engine.version}</version>
       </dependency>
       <dependency>
         <groupId>org.yaml</groupId>

@@ -28,7 +28,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Enables authentication for {@code --auth-root-password-file}. Members may do so concurrently: the requests are repeatable and
+ * Enables authentication if the settings give root's password. Members may do so concurrently: the requests are repeatable and
  * anonymous, so they change nothing once authentication is enabled.
  */
 final class AuthBootstrap {
@@ -41,7 +41,8 @@ final class AuthBootstrap {
 
     AuthBootstrap(Configuration configuration) {
         String file = configuration.get(UserSettings.AUTH_ROOT_PASSWORD_FILE);
-        requests = file.isEmpty() ? List.of() : requests(readPassword(file));
+        String password = file.isEmpty() ? configuration.get(UserSettings.AUTH_ROOT_PASSWORD) : readPassword(file);
+        requests = password.isEmpty() ? List.of() : requests(password);
     }
 
     private static String readPassword(String file) {
@@ -108,7 +109,7 @@ final class AuthBootstrap {
         if (failure.retry() == Retry.NEVER || failure.is(ErrorCode.NO_SPACE)) {
             throw new ComponentException(
                     "cannot enable authentication: " + failure.text()
-                            + "; enable it through another member, or start without " + FLAG,
+                            + "; enable it through another member, or start without root's password",
                     failure);
         }
         LOG.warn("cannot enable authentication yet, retrying: {}", failure.text());

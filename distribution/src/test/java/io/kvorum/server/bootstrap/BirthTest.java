@@ -20,6 +20,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class BirthTest {
     private static final String OWN_URL = "http://10.0.0.2:2380";
@@ -65,6 +67,22 @@ final class BirthTest {
         Birth second = birth("--initial-cluster-token=other");
         assertThat(second.bootstrap()).isInstanceOf(Bootstrap.New.class);
         assertThat(second.identity().clusterId()).isNotEqualTo(first.identity().clusterId());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"--discovery=https://discovery.example/1", "--proxy=on", "--proxy=readonly"})
+    void aWayToStartThatOnlyEtcdHasStopsOnlyAMemberWithoutData(String flag) {
+        assertThatThrownBy(() -> birth(flag)).hasMessageContainingAll(flag.split("=")[0], "not supported");
+
+        NodeIdentity known = bornAndStarted();
+        assertThat(birth(flag).identity()).isEqualTo(known);
+    }
+
+    @Test
+    void aLeftoverDiscoveryUrlDoesNotStopAListedFounder() {
+        Birth birth =
+                birth("--discovery=https://discovery.example/1", "--initial-cluster=default=http://localhost:2380");
+        assertThat(birth.bootstrap()).isInstanceOf(Bootstrap.New.class);
     }
 
     @Test

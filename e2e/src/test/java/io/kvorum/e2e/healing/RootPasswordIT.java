@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kvorum.api.etcdserverpb.AuthenticateRequest;
+import io.kvorum.e2e.fixtures.GrpcClient;
 import io.kvorum.e2e.fixtures.Http;
 import io.kvorum.e2e.fixtures.ServerProcess;
 import io.kvorum.testing.Await;
@@ -44,6 +45,22 @@ final class RootPasswordIT {
             Await.until(Machine.LIMIT, first::log, () -> isLiveWithItsState(metrics));
             cluster.get(1).start(flags);
             assertNeedsOriginalPassword(first);
+        }
+    }
+
+    @Test
+    void theVariableOfBitnamisImageEnablesAuthentication(@TempDir Path directory) {
+        try (ServerProcess server = ServerProcess.in(directory)
+                        .variable("ETCD_ROOT_PASSWORD", "pass word")
+                        .start();
+                GrpcClient client = new GrpcClient(server.endpoint())) {
+            assertThatThrownBy(() -> client.put("key", "value")).hasMessageContaining("user name is empty");
+            AuthenticateRequest login = AuthenticateRequest.newBuilder()
+                    .setName("root")
+                    .setPassword("pass word")
+                    .build();
+            assertThat(client.auth().authenticate(login).getToken()).isNotEmpty();
+            assertThat(server.log()).doesNotContain("pass word");
         }
     }
 

@@ -29,6 +29,9 @@ public final class Contacts {
                 configuration.get(ClusterSettings.INITIAL_ADVERTISE_PEER_URLS).urls();
         List<String> others = new ArrayList<>(options.joinUrls());
         boolean joins = !others.isEmpty();
+        if (!joins && !hasRun) {
+            configuration.requireAbleToFound();
+        }
         Optional<Founders> founders = Optional.empty();
         if (!joins
                 || !configuration.get(ClusterSettings.INITIAL_CLUSTER).isEmpty()

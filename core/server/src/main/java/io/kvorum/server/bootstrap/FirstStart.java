@@ -128,6 +128,7 @@ public final class FirstStart implements ClusterLookup {
     }
 
     private static InitialCluster founders(Configuration configuration, NameService names) {
+        configuration.requireAbleToFound();
         InitialCluster listed = listed(configuration, names);
         listed.requireDistinctUrls("initial cluster");
         listed.requireAdvertised(configuration.get(MemberSettings.NAME), advertised(configuration), names);

@@ -7,6 +7,7 @@ import io.kvorum.server.config.source.Origin;
 import io.kvorum.server.plugin.InstalledPlugins;
 import io.kvorum.server.plugin.Part;
 import io.kvorum.server.plugin.Port;
+import io.kvorum.spi.ComponentException;
 import io.kvorum.spi.ServiceLookup;
 import io.kvorum.spi.config.Config;
 import io.kvorum.spi.config.ConfigKey;
@@ -25,6 +26,7 @@ public final class Configuration {
     private final Map<Part, Config> partConfigs;
     private final List<EffectiveSetting> effective;
     private final List<String> warnings;
+    private final List<String> foundingProblems;
 
     /**
      * One line of {@code --print-config}.
@@ -74,13 +76,15 @@ public final class Configuration {
             ChosenParts parts,
             Map<Part, Config> partConfigs,
             List<EffectiveSetting> effective,
-            List<String> warnings) {
+            List<String> warnings,
+            List<String> foundingProblems) {
         this.values = values;
         this.origins = Map.copyOf(origins);
         this.parts = parts;
         this.partConfigs = Map.copyOf(partConfigs);
         this.effective = List.copyOf(effective);
         this.warnings = List.copyOf(warnings);
+        this.foundingProblems = List.copyOf(foundingProblems);
     }
 
     /** The value of one of the server's own settings. */
@@ -146,7 +150,7 @@ public final class Configuration {
                 parts.peerTransport(),
                 parts.clientTransports(),
                 required);
-        return new Configuration(values, origins, fewer, partConfigs, effective, warnings);
+        return new Configuration(values, origins, fewer, partConfigs, effective, warnings, foundingProblems);
     }
 
     /** The settings of a chosen part. */
@@ -156,6 +160,13 @@ public final class Configuration {
 
     public List<EffectiveSetting> effective() {
         return effective;
+    }
+
+    /** Fails if the settings ask for a way to start that Kvorum lacks. A member that has data, or joins a cluster, needs none. */
+    public void requireAbleToFound() {
+        if (!foundingProblems.isEmpty()) {
+            throw new ComponentException(String.join("; ", foundingProblems));
+        }
     }
 
     /** What was odd but not wrong; for the log. */

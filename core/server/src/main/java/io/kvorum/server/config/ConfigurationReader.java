@@ -96,7 +96,8 @@ final class ConfigurationReader {
                 parts.orElseThrow(),
                 partConfigs,
                 List.copyOf(effective.values()),
-                findings.warnings());
+                findings.warnings(),
+                findings.foundingProblems());
     }
 
     /** Collects what is wrong with the settings of the server itself, whatever parts there are. */

@@ -47,13 +47,7 @@ final class ConfigurationRules {
                 && values.get(LogSettings.DISTRIBUTED_TRACING_SAMPLING_RATE) > SAMPLING_RATE_MAX) {
             findings.refuse("--distributed-tracing-sampling-rate must be at most " + SAMPLING_RATE_MAX);
         }
-        // etcd's sample file has this value, and etcd does not read it there.
-        if (values.get(ClusterSettings.DISCOVERY_FALLBACK).equals("proxy")
-                && !given.get(ClusterSettings.DISCOVERY_FALLBACK.name())
-                        .origin()
-                        .isFile()) {
-            findings.refuse("v2 proxy is deprecated, and --discovery-fallback can't be configured as \"proxy\"");
-        }
+        RootPassword.check(given, findings);
     }
 
     /** The keys are read too, so that a start does not fail of them later. */

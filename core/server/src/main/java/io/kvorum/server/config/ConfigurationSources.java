@@ -9,7 +9,7 @@ import io.kvorum.server.config.source.ConfigFile;
 import io.kvorum.server.config.source.ConfigurationException;
 import io.kvorum.server.config.source.EnvironmentVariables;
 import io.kvorum.server.config.source.Findings;
-import io.kvorum.server.config.source.FormerGates;
+import io.kvorum.server.config.source.FormerNames;
 import io.kvorum.server.config.source.Given;
 import io.kvorum.server.config.source.GivenValues;
 import io.kvorum.server.plugin.PluginRegistry;
@@ -111,7 +111,7 @@ public final class ConfigurationSources {
         Optional<ConfigFile> file = preview.configFile()
                 .or(environment::configFile)
                 .map(GivenValues::trimmed)
-                .map(name -> ConfigFile.read(name, findings));
+                .map(name -> ConfigFile.read(name, findings).requireContent());
         Map<String, Given> previewed = merge(preview, file, ownSettings, new Findings());
         beforePlugins.accept(preview.action(), previewed);
         Optional<PluginRegistry> found = findPlugins(previewed.get(PartSettings.PLUGIN_DIR.name()), plugins, findings);
@@ -151,12 +151,13 @@ public final class ConfigurationSources {
 
     private Map<String, Given> merge(
             CommandLine line, Optional<ConfigFile> file, SettingCatalog catalog, Findings findings) {
+        Map<String, Given> given = new LinkedHashMap<>();
         GivenValues values = new GivenValues(catalog, findings);
-        Map<String, Given> given = new LinkedHashMap<>(values.of(defaults.read(catalog, findings)));
-        file.ifPresent(present -> given.putAll(values.of(present.settings(catalog, findings))));
-        given.putAll(values.of(environment.read(catalog)));
-        given.putAll(values.of(line.given()));
-        FormerGates.merge(given);
+        values.addTo(given, defaults.read(catalog, findings));
+        file.ifPresent(present -> values.addTo(given, present.settings(catalog, findings)));
+        values.addTo(given, environment.read(catalog));
+        values.addTo(given, line.given());
+        new FormerNames(given, file.isPresent(), findings).apply(catalog);
         environment.checkUnknown(
                 catalog, name -> name.equals("config-file") ? file.isPresent() : given.containsKey(name), findings);
         return given;

@@ -17,7 +17,7 @@ final class LogLevels {
         java javax jdk sun com.sun org.jcp
         ch.qos.logback com.github.benmanes.caffeine com.google.common com.google.inject com.google.protobuf io.grpc io.netty
         io.opentelemetry io.perfmark net.openhft org.apache.ratis org.bouncycastle org.jline org.mapdb org.postgresql org.slf4j
-        org.yaml.snakeyaml software.amazon.awssdk""".split("\\s+"));
+        org.snakeyaml software.amazon.awssdk""".split("\\s+"));
 
     /** These warn about routine events. */
     private static final List<String> ERRORS_ONLY = List.of(

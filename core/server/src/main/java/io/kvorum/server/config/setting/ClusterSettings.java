@@ -85,8 +85,6 @@ public final class ClusterSettings {
     public static final ConfigKey<String> DISCOVERY_PASSWORD = ConfigKey.text(
                     "discovery-password", "", "Password for the discovery service.")
             .withSecretValue();
-    public static final ConfigKey<String> DISCOVERY_FALLBACK =
-            ConfigKey.text("discovery-fallback", "exit", "Action when discovery fails; only exit is supported.");
 
     public static final ConfigKey<Boolean> STRICT_RECONFIG_CHECK = ConfigKey.bool(
             "strict-reconfig-check", true, "Rejects membership changes that would put the quorum at risk.");
@@ -126,7 +124,10 @@ public final class ClusterSettings {
                 Setting.active(CLUSTERING, DISCOVERY_CACERT).inFileAs(CLIENT + "secure.cacert"),
                 Setting.active(CLUSTERING, DISCOVERY_USER).inFileAs(CLIENT + "auth.username"),
                 Setting.active(CLUSTERING, DISCOVERY_PASSWORD).inFileAs(CLIENT + "auth.password"),
-                Setting.active(CLUSTERING, DISCOVERY_FALLBACK),
+                Setting.ignored(
+                        CLUSTERING,
+                        ConfigKey.text("discovery-fallback", "exit", "Action when discovery fails."),
+                        "the member always exits"),
                 Setting.active(CLUSTERING, STRICT_RECONFIG_CHECK),
                 Setting.active(CLUSTERING, AUTO_COMPACTION_MODE),
                 Setting.active(CLUSTERING, AUTO_COMPACTION_RETENTION),

@@ -40,16 +40,8 @@ public final class LogSettings {
             "audit-log",
             "",
             "Audit log file, with one line per write or login: user, request and result, but no values. Empty disables it.");
-    static final ConfigKey<String> LOGGER =
-            ConfigKey.of("logger", "text", "zap", "Logging library; only zap is accepted.", text -> {
-                if (!text.equals("zap")) {
-                    throw new IllegalArgumentException(
-                            text.equals("capnslog")
-                                    ? "--logger=capnslog is removed in v3.5"
-                                    : "unknown logger option \"" + text + "\"");
-                }
-                return text;
-            });
+    static final ConfigKey<String> LOGGER = Keys.oneOf(
+            "logger", List.of("zap", "capnslog"), "unknown logger option \"%s\"", "Logging library of etcd.");
     static final ConfigKey<String> METRICS = Keys.oneOf(
             "metrics",
             List.of("basic", "extensive"),

@@ -5,6 +5,7 @@ import io.kvorum.server.plugin.PluginRegistry;
 import io.kvorum.spi.config.ConfigKey;
 import io.kvorum.spi.config.NearestName;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -39,7 +40,9 @@ public final class SettingCatalog {
 
     /** Whether the flag alone means true, and a word after it is not its value (C1). */
     public boolean isBoolean(String name) {
-        return keyOf(name).map(key -> key.type().equals("boolean")).orElse(false);
+        return keyOf(name)
+                .map(key -> key.type().equals("boolean"))
+                .orElseGet(() -> NameRule.of(name, this).action() == NameRule.Action.GATE);
     }
 
     public boolean isDuration(String name) {
@@ -72,18 +75,7 @@ public final class SettingCatalog {
 
     /** What may be meant by an unknown name, as the end of a sentence; empty if nothing is near. */
     public String hint(String name) {
-        if (name.startsWith("experimental-")) {
-            String gate = SettingTable.BECAME_GATES.get(name);
-            String plain = name.substring("experimental-".length());
-            if (gate != null) {
-                return "; use --feature-gates=" + gate + "=true instead";
-            }
-            if (knows(plain)) {
-                return "; it was renamed to --" + plain;
-            }
-        }
-        return FormerNames.successor(name)
-                .or(() -> NearestName.of(name, names(), Math.max(2, name.length() / 3)))
+        return NearestName.of(name, names(), Math.max(2, name.length() / 3))
                 .map(near -> "; did you mean --" + near + "?")
                 .orElse("");
     }
@@ -100,13 +92,14 @@ public final class SettingCatalog {
                 .orElse("; write the flag's name at the top level");
     }
 
-    /**
-     * The setting of which a name is almost certainly a misspelling. Single words and short names, such as ssl-dir and wal-dir, resemble each
-     * other too often, and Kubernetes makes a name that ends in "port" for each service.
-     */
+    /** Returns the setting that is one typing error away: a wrong, missing or extra letter, or two swapped ones. */
     public Optional<String> misspelling(String name) {
-        return NearestName.of(name, names(), Math.min(2, name.length() / 4))
-                .filter(near -> near.contains("-") && !name.endsWith("-port"));
+        return NearestName.of(name, names(), 1)
+                .or(() -> NearestName.of(name, names(), 2).filter(near -> Arrays.equals(letters(near), letters(name))));
+    }
+
+    private static int[] letters(String name) {
+        return name.chars().sorted().toArray();
     }
 
     private Collection<String> names() {
@@ -116,7 +109,7 @@ public final class SettingCatalog {
         return names;
     }
 
-    private Optional<? extends ConfigKey<?>> keyOf(String name) {
+    public Optional<? extends ConfigKey<?>> keyOf(String name) {
         return table.find(name)
                 .<ConfigKey<?>>map(Setting::key)
                 .or(() -> partKeys(name).stream().findFirst().map(PartKey::key));

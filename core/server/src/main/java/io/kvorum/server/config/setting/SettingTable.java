@@ -9,30 +9,6 @@ import java.util.stream.Stream;
 
 /** All settings of the server itself; those of parts come from their factories. */
 public final class SettingTable {
-    /** Flags of old releases that are accepted and mean nothing (C8). */
-    public static final Set<String> FORGOTTEN = Set.of(
-            "cluster-active-size",
-            "cluster-remove-delay",
-            "cluster-sync-interval",
-            "force",
-            "max-result-buffer",
-            "max-retry-attempts",
-            "peer-heartbeat-interval",
-            "peer-election-timeout",
-            "retry-interval",
-            "snapshot",
-            "v",
-            "vv");
-
-    /** Former names that became feature gates, and the gate. */
-    static final Map<String, String> BECAME_GATES = Map.of(
-            "experimental-initial-corrupt-check", "InitialCorruptCheck",
-            "experimental-compact-hash-check-enabled", "CompactHashCheck",
-            "experimental-enable-lease-checkpoint", "LeaseCheckpoint",
-            "experimental-enable-lease-checkpoint-persist", "LeaseCheckpointPersist",
-            "experimental-stop-grpc-service-on-defrag", "StopGRPCServiceOnDefrag",
-            "experimental-txn-mode-write-with-shared-buffer", "TxnModeWriteWithSharedBuffer");
-
     private final Map<String, Setting> byName = new LinkedHashMap<>();
     private final Map<String, Setting> byFileKey = new LinkedHashMap<>();
 

@@ -24,6 +24,11 @@ public final class UserSettings {
             "",
             "File with a password. If authentication is disabled at startup, the member gives root this password and"
                     + " enables authentication before it serves clients.");
+    public static final ConfigKey<String> AUTH_ROOT_PASSWORD = ConfigKey.text(
+                    "auth-root-password",
+                    "",
+                    "The password itself, in place of --auth-root-password-file. ETCD_ROOT_PASSWORD sets it too.")
+            .withSecretValue();
 
     private UserSettings() {}
 
@@ -32,6 +37,7 @@ public final class UserSettings {
                 Setting.active(AUTH, AUTH_TOKEN),
                 Setting.active(AUTH, BCRYPT_COST),
                 Setting.active(AUTH, AUTH_TOKEN_TTL),
-                Setting.active(AUTH, AUTH_ROOT_PASSWORD_FILE));
+                Setting.active(AUTH, AUTH_ROOT_PASSWORD_FILE),
+                Setting.active(AUTH, AUTH_ROOT_PASSWORD));
     }
 }

@@ -1,7 +1,7 @@
 package io.kvorum.server.config.source;
 
+import io.kvorum.server.config.setting.NameRule;
 import io.kvorum.server.config.setting.SettingCatalog;
-import io.kvorum.server.config.setting.SettingTable;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -111,18 +111,23 @@ public record CommandLine(Action action, Optional<String> configFile, Map<String
             }
         }
 
-        private void setting(String name, String value) {
-            if (SettingTable.FORGOTTEN.contains(name)) {
-                findings.warn("flag --" + name + " is no longer supported and is ignored");
-            } else if (!catalog.knows(name)) {
-                findings.commandLine("flag provided but not defined: --" + shown(name) + catalog.hint(name));
+        private void setting(String flag, String value) {
+            String name = NameRule.resolve(flag, catalog).orElse(null);
+            if (name == null) {
+                findings.commandLine("flag provided but not defined: --" + shown(flag) + catalog.hint(flag));
                 skipValue(value);
-            } else {
-                afterSecret = catalog.isSecret(name);
-                String text = value != null ? value : catalog.isBoolean(name) ? "true" : wordAfter(name);
-                if (text != null) {
-                    given.put(name, new Given(name, text, new Origin(Origin.Source.FLAG, "--" + name)));
-                }
+                return;
+            }
+            afterSecret = catalog.isSecret(name);
+            String text = value != null ? value : catalog.isBoolean(name) ? "true" : null;
+            if (NameRule.of(name, catalog).action() == NameRule.Action.IGNORE) {
+                skipValue(value);
+                text = "";
+            } else if (text == null) {
+                text = wordAfter(flag);
+            }
+            if (text != null) {
+                given.put(name, new Given(name, text, new Origin(Origin.Source.FLAG, "--" + flag)));
             }
         }
 

@@ -1,8 +1,9 @@
 package io.kvorum.server.config.source;
 
-import io.kvorum.server.config.setting.FormerNames;
+import io.kvorum.server.config.setting.NameRule;
 import io.kvorum.server.config.setting.SettingCatalog;
 import java.io.IOException;
+import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -11,15 +12,11 @@ import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import org.yaml.snakeyaml.LoaderOptions;
-import org.yaml.snakeyaml.constructor.SafeConstructor;
-import org.yaml.snakeyaml.error.YAMLException;
-import org.yaml.snakeyaml.nodes.MappingNode;
-import org.yaml.snakeyaml.nodes.Node;
-import org.yaml.snakeyaml.nodes.NodeTuple;
-import org.yaml.snakeyaml.nodes.ScalarNode;
-import org.yaml.snakeyaml.nodes.SequenceNode;
-import org.yaml.snakeyaml.nodes.Tag;
+import org.snakeyaml.engine.v2.nodes.MappingNode;
+import org.snakeyaml.engine.v2.nodes.Node;
+import org.snakeyaml.engine.v2.nodes.NodeTuple;
+import org.snakeyaml.engine.v2.nodes.ScalarNode;
+import org.snakeyaml.engine.v2.nodes.SequenceNode;
 
 /** Settings from a file in YAML, or JSON, which is YAML (C4, C5). Blocks are joined by dots: {@code block.key}. */
 public final class ConfigFile {
@@ -29,6 +26,7 @@ public final class ConfigFile {
     private final String name;
     private final Map<String, NodeTuple> entries = new LinkedHashMap<>();
     private final Findings findings;
+    private boolean blank;
 
     private ConfigFile(String name, Findings findings) {
         this.name = name;
@@ -39,22 +37,30 @@ public final class ConfigFile {
     public static ConfigFile read(String name, Findings findings) {
         ConfigFile file = new ConfigFile(name, findings);
         try {
-            new YamlText(name, findings)
-                    .read(Files.readAllBytes(Path.of(name)))
-                    .ifPresent(settings -> file.collect("", settings, BLOCKS_MAX));
+            String text = YamlText.decode(Files.readAllBytes(Path.of(name)));
+            file.blank = text.isBlank();
+            new YamlText(name, findings).read(text).ifPresent(settings -> file.collect("", settings, BLOCKS_MAX));
+        } catch (CharacterCodingException otherEncoding) {
+            findings.refuse("error loading config file " + name + ": it is not valid UTF-8; save it as UTF-8");
         } catch (IOException unreadable) {
             findings.refuse("error loading config file " + name + ": " + unreadable);
-        } catch (YAMLException wrong) {
-            findings.refuse("error loading config file " + name + ": " + YamlText.errorMessage(wrong, ""));
         } catch (InvalidPathException invalid) {
             findings.refuse("error loading config file " + name + ": " + invalid.getMessage());
         }
         return file;
     }
 
+    /** Refuses a file without even a comment, which is what a failed template leaves behind. */
+    public ConfigFile requireContent() {
+        if (blank) {
+            findings.refuse("error loading config file " + name
+                    + ": it is empty; write the settings to it, or a comment if the member needs none");
+        }
+        return this;
+    }
+
     private void collect(String prefix, MappingNode block, int depth) {
         refuseRepetitions(block);
-        new Merging().merge(block);
         for (NodeTuple entry : block.getValue()) {
             if (!(entry.getKeyNode() instanceof ScalarNode keyNode)) {
                 findings.refuse(error(entry) + "a key must be a string");
@@ -71,11 +77,10 @@ public final class ConfigFile {
         }
     }
 
-    /** The library drops the first ones when it merges. */
     private void refuseRepetitions(MappingNode block) {
         Map<String, NodeTuple> seen = new HashMap<>();
         for (NodeTuple entry : block.getValue()) {
-            if (entry.getKeyNode() instanceof ScalarNode key && !Tag.MERGE.equals(key.getTag())) {
+            if (entry.getKeyNode() instanceof ScalarNode key) {
                 NodeTuple earlier = seen.put(key.getValue().toLowerCase(Locale.ROOT), entry);
                 if (earlier != null && contradicts(entry, earlier)) {
                     findings.refuse(error(entry) + Secrets.word(key.getValue()) + " appears twice, also in line "
@@ -88,14 +93,14 @@ public final class ConfigFile {
     private static boolean contradicts(NodeTuple entry, NodeTuple earlier) {
         Node now = entry.getValueNode();
         Node before = earlier.getValueNode();
-        return !FileValue.isEmpty(before)
+        return !FileValue.isBlank(before)
                 && !(FileValue.isFlat(now)
                         && FileValue.isFlat(before)
                         && FileValue.of(now).text().equals(FileValue.of(before).text()));
     }
 
     private static int line(NodeTuple entry) {
-        return entry.getKeyNode().getStartMark().getLine() + 1;
+        return entry.getKeyNode().getStartMark().orElseThrow().getLine() + 1;
     }
 
     private String error(NodeTuple entry) {
@@ -111,14 +116,20 @@ public final class ConfigFile {
             String place = error(entry) + Secrets.word(fileKey);
             if (setting.filter(catalog::isSecret).isPresent() && FileValue.isSwallowed(node)) {
                 findings.refuse(place + " begins with a character that is special in YAML; put it in single quotes");
+            } else if (setting.isPresent() && FileValue.isBlank(node)) {
+                given.putIfAbsent(
+                        setting.get(),
+                        new Given(setting.get(), "", new Origin(Origin.Source.FILE, name), "", line(entry)));
             } else if (isWithinSetting(fileKey, catalog)
-                    || (FileValue.isEmpty(node) && !fileKey.matches(".*[:= ].*"))) {
+                    || (FileValue.isBlank(node) && !fileKey.matches(".*[:= ].*"))) {
                 // The setting itself is refused, or the key asks for nothing. {name:value} has no value only by
                 // mistake.
             } else if (setting.isPresent() && FileValue.isFlat(node)) {
-                Given value = value(setting.get(), entry, place, catalog, findings);
+                Given value = value(setting.get(), entry, Secrets.word(fileKey), catalog, findings);
                 Given earlier = value.text().isEmpty() ? null : given.put(value.name(), value);
-                if (earlier != null && !earlier.text().equals(value.text())) {
+                if (earlier != null
+                        && !earlier.text().isEmpty()
+                        && !earlier.text().equals(value.text())) {
                     findings.refuse(place + " contradicts line " + earlier.line() + "; remove one of them");
                 }
             } else if (setting.isPresent()) {
@@ -131,28 +142,24 @@ public final class ConfigFile {
                         place
                                 + " must be a mapping; write its settings below it as indented \"name: value\" lines, without dashes");
             } else {
-                new UnknownNames(catalog, findings)
-                        .fileKey(
-                                name + ": line " + line(entry),
-                                lowerCase,
-                                node instanceof ScalarNode scalar ? scalar.getValue() : "");
+                new UnknownNames(catalog, findings).fileKey(name + ": line " + line(entry), lowerCase);
             }
         });
         return given;
     }
 
-    private Given value(String setting, NodeTuple entry, String place, SettingCatalog catalog, Findings findings) {
+    private Given value(String setting, NodeTuple entry, String fileKey, SettingCatalog catalog, Findings findings) {
         FileValue value = FileValue.of(entry.getValueNode());
         if (entry.getValueNode() instanceof SequenceNode && value.hasComma()) {
             if (setting.endsWith("-allowed-cn")) {
-                findings.refuse(place
+                findings.refuse(error(entry) + fileKey
                         + " has a name that contains a comma, which would admit each part; use one name per item");
             } else {
                 findings.warn(setting + " in " + name + " (line " + line(entry)
                         + ") has a list item with a comma, which is read as several items");
             }
         }
-        String text = text(setting, value, place, catalog, findings);
+        String text = text(setting, value, name + ": line " + line(entry) + ": " + fileKey, catalog, findings);
         String former = catalog.isText(setting) && !catalog.isSecret(setting) ? value.formerText() : text;
         return new Given(setting, text, new Origin(Origin.Source.FILE, name), former, line(entry));
     }
@@ -177,28 +184,17 @@ public final class ConfigFile {
         return catalog.table()
                 .findByFileKey(fileKey)
                 .map(setting -> setting.name())
-                .or(() -> FormerNames.resolve(fileKey, catalog));
+                .or(() -> NameRule.resolve(fileKey, catalog));
     }
 
     private static String text(
             String setting, FileValue value, String place, SettingCatalog catalog, Findings findings) {
         if (catalog.isDuration(setting)) {
-            return FileDurations.text(setting, value, place, findings);
+            return new FileDurations(catalog, findings).text(setting, value, place);
         }
-        if (catalog.isBoolean(setting) || FormerNames.gate(setting).isPresent()) {
+        if (catalog.isBoolean(setting)) {
             return value.truth();
         }
         return catalog.isNumber(setting) ? value.number() : value.text();
-    }
-
-    /** Puts in what a block takes over from others ({@code <<: *other}), which the library does for values only. */
-    private static final class Merging extends SafeConstructor {
-        Merging() {
-            super(new LoaderOptions());
-        }
-
-        void merge(MappingNode block) {
-            flattenMapping(block);
-        }
     }
 }

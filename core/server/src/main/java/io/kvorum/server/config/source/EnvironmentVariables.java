@@ -1,6 +1,6 @@
 package io.kvorum.server.config.source;
 
-import io.kvorum.server.config.setting.FormerNames;
+import io.kvorum.server.config.setting.NameRule;
 import io.kvorum.server.config.setting.SettingCatalog;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -24,20 +24,35 @@ public final class EnvironmentVariables {
 
     public Map<String, Given> read(SettingCatalog catalog) {
         Map<String, Given> given = new LinkedHashMap<>();
-        forEach((variable, name) -> FormerNames.resolve(name, catalog).ifPresent(setting -> {
+        forEach((variable, name) -> NameRule.resolve(name, catalog).ifPresent(setting -> {
             Origin.Source source =
                     variable.startsWith("ETCD_") ? Origin.Source.ETCD_VARIABLE : Origin.Source.KVORUM_VARIABLE;
-            if (find(variable).isPresent() && (setting.equals(name) || !given.containsKey(setting))) {
-                given.put(setting, new Given(setting, variables.get(variable), new Origin(source, variable)));
+            Given value = new Given(setting, variables.get(variable), new Origin(source, variable));
+            Given earlier = given.get(setting);
+            boolean wins = earlier == null
+                    || earlier.text().isEmpty()
+                    || (setting.equals(name) && !value.text().isEmpty());
+            if (wins && !asksForNoPassword(variable)) {
+                given.put(setting, value);
             }
         }));
         return given;
     }
 
+    /** Bitnami's image starts with an empty password only if that is confirmed. */
+    private boolean asksForNoPassword(String variable) {
+        return variable.startsWith("ETCD_ROOT_PASSWORD")
+                && variables.get(variable).isBlank()
+                && variables
+                        .getOrDefault("ALLOW_NONE_AUTHENTICATION", "")
+                        .strip()
+                        .matches("(?i)yes|true|1");
+    }
+
     /** @param isGiven whether any source gives a setting */
     public void checkUnknown(SettingCatalog catalog, Predicate<String> isGiven, Findings findings) {
         forEach((variable, name) -> {
-            if (FormerNames.resolve(name, catalog).isEmpty()) {
+            if (NameRule.resolve(name, catalog).isEmpty()) {
                 new UnknownNames(catalog, findings).variable(variable, name, variables.get(variable), isGiven);
             }
         });

@@ -3,27 +3,35 @@ package io.kvorum.server.config.source;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.yaml.snakeyaml.LoaderOptions;
-import org.yaml.snakeyaml.Yaml;
-import org.yaml.snakeyaml.constructor.SafeConstructor;
-import org.yaml.snakeyaml.nodes.MappingNode;
-import org.yaml.snakeyaml.nodes.Node;
-import org.yaml.snakeyaml.nodes.ScalarNode;
-import org.yaml.snakeyaml.nodes.SequenceNode;
-import org.yaml.snakeyaml.nodes.Tag;
+import org.snakeyaml.engine.v2.nodes.MappingNode;
+import org.snakeyaml.engine.v2.nodes.Node;
+import org.snakeyaml.engine.v2.nodes.ScalarNode;
+import org.snakeyaml.engine.v2.nodes.SequenceNode;
+import org.snakeyaml.engine.v2.nodes.Tag;
 
 /** One value in the configuration file. Its type depends on the setting: {@code 007} and {@code yes} can be names. */
 record FileValue(List<ScalarNode> parts) {
     /** Helm writes 8589934592 as 8.589934592e+09. */
     private static final Pattern WITH_FRACTION = Pattern.compile("[+-]?\\d[\\d_]*(\\.\\d*)?([eE][+-]?\\d{1,2})?");
 
+    /** The library gives the last one to a text such as <code>${NAME}</code>. */
+    private static final Set<Tag> KNOWN_TAGS =
+            Set.of(Tag.STR, Tag.INT, Tag.FLOAT, Tag.BOOL, Tag.NULL, Tag.SEQ, Tag.MAP, Tag.ENV_TAG);
+
     /** Whether the node is null, or an empty mapping, or a list without a value. */
-    static boolean isEmpty(Node node) {
+    private static boolean isEmpty(Node node) {
         return node instanceof MappingNode mapping
                 ? mapping.getValue().isEmpty()
                 : elements(node).isEmpty();
+    }
+
+    /** Whether the node is empty, or an empty text. */
+    static boolean isBlank(Node node) {
+        return isEmpty(node)
+                || (node instanceof ScalarNode scalar && scalar.getValue().isEmpty());
     }
 
     /** Whether the node is a scalar or a list of scalars, the only shapes that a setting accepts. */
@@ -33,7 +41,7 @@ record FileValue(List<ScalarNode> parts) {
 
     /** Whether YAML has taken the beginning of the value, or all of it, as a tag or an anchor. */
     static boolean isSwallowed(Node node) {
-        return !node.getTag().startsWith(Tag.PREFIX) || (node.getAnchor() != null && isEmpty(node));
+        return !KNOWN_TAGS.contains(node.getTag()) || (node.getAnchor().isPresent() && isEmpty(node));
     }
 
     /** @param node flat */
@@ -73,16 +81,8 @@ record FileValue(List<ScalarNode> parts) {
         };
     }
 
-    /** The value as earlier releases read it: they parsed any text that looked like a number or a boolean. */
+    /** The value as {@linkplain FormerText early releases} read it. */
     String formerText() {
-        ScalarNode node = parts.get(0);
-        boolean changed = List.of(Tag.INT, Tag.FLOAT, Tag.BOOL).contains(node.getTag());
-        if (!node.isPlain() || !changed || node.getValue().contains(":")) {
-            return text();
-        }
-        Object former = new Yaml(new SafeConstructor(new LoaderOptions())).load(node.getValue());
-        return former instanceof Double number && number == number.longValue()
-                ? Long.toString(number.longValue())
-                : String.valueOf(former);
+        return parts.get(0).isPlain() ? FormerText.of(text()) : text();
     }
 }

@@ -7,6 +7,7 @@ import java.util.List;
 public final class Findings {
     private final List<Problem> problems = new ArrayList<>();
     private final List<String> warnings = new ArrayList<>();
+    private final List<String> foundingProblems = new ArrayList<>();
 
     public void commandLine(String message) {
         problems.add(new Problem(true, message));
@@ -14,6 +15,15 @@ public final class Findings {
 
     public void refuse(String message) {
         problems.add(new Problem(false, message));
+    }
+
+    /** Reports a problem that only stops a member that is about to found a cluster. */
+    public void refuseFounding(String message) {
+        foundingProblems.add(message);
+    }
+
+    public List<String> foundingProblems() {
+        return foundingProblems;
     }
 
     public void warn(String message) {

@@ -1,8 +1,8 @@
 package io.kvorum.server.config.source;
 
+import io.kvorum.server.config.setting.NameRule;
 import io.kvorum.server.config.setting.SettingCatalog;
 import java.util.Arrays;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -15,15 +15,16 @@ public record GivenValues(SettingCatalog catalog, Findings findings) {
     private static final Pattern INVISIBLE_AT_END =
             Pattern.compile("(^|,) *+" + INVISIBLE + "|" + INVISIBLE + " *+($|,)");
 
-    /** An environment variable or file key counts as unset if its value is empty. */
-    public Map<String, Given> of(Map<String, Given> source) {
-        Map<String, Given> values = new LinkedHashMap<>();
+    /** Lets a source override the values. An empty variable or file key counts as unset, unless the setting requires a value. */
+    public void addTo(Map<String, Given> values, Map<String, Given> source) {
         source.forEach((name, given) -> {
             // A password may end with any character except a line break.
             boolean isSecret = catalog.isSecret(name);
             String text = isSecret ? given.text().replaceFirst("(?<![\\r\\n])[\\r\\n]++$", "") : trimmed(given.text());
             if (!text.isEmpty() || given.origin().source() == Origin.Source.FLAG) {
                 values.put(name, given.withText(text));
+            } else if (NameRule.of(name, catalog).action() == NameRule.Action.REQUIRE_VALUE) {
+                values.putIfAbsent(name, given.withText(text));
             }
             if (!isSecret && INVISIBLE.matcher(text).find()) {
                 String message = place(given) + " contains an invisible character: \""
@@ -35,7 +36,6 @@ public record GivenValues(SettingCatalog catalog, Findings findings) {
                 }
             }
         });
-        return values;
     }
 
     /** Trims each list item that has a tab or a line break, as in a multi-line value or a script with Windows line endings. */

@@ -33,6 +33,10 @@ public record Origin(Source source, String place) {
         return source == Source.FILE || source == Source.BUILD;
     }
 
+    public boolean isVariable() {
+        return source == Source.ETCD_VARIABLE || source == Source.KVORUM_VARIABLE;
+    }
+
     @Override
     public String toString() {
         return switch (source) {

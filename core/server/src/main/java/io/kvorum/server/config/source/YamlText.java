@@ -2,21 +2,23 @@ package io.kvorum.server.config.source;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.StringReader;
 import java.io.StringWriter;
-import java.nio.charset.CharacterCodingException;
 import java.util.Iterator;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.yaml.snakeyaml.LoaderOptions;
-import org.yaml.snakeyaml.Yaml;
-import org.yaml.snakeyaml.error.MarkedYAMLException;
-import org.yaml.snakeyaml.error.YAMLException;
-import org.yaml.snakeyaml.nodes.MappingNode;
-import org.yaml.snakeyaml.nodes.Node;
-import org.yaml.snakeyaml.nodes.Tag;
-import org.yaml.snakeyaml.reader.UnicodeReader;
+import org.snakeyaml.engine.v2.api.LoadSettings;
+import org.snakeyaml.engine.v2.api.YamlUnicodeReader;
+import org.snakeyaml.engine.v2.composer.Composer;
+import org.snakeyaml.engine.v2.exceptions.ComposerException;
+import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
+import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
+import org.snakeyaml.engine.v2.nodes.MappingNode;
+import org.snakeyaml.engine.v2.nodes.Node;
+import org.snakeyaml.engine.v2.nodes.Tag;
+import org.snakeyaml.engine.v2.parser.ParserImpl;
+import org.snakeyaml.engine.v2.scanner.StreamReader;
+import org.snakeyaml.engine.v2.schema.CoreSchema;
 
 /** Parses a configuration file, and explains syntax errors without quoting it, because any value may be a secret. */
 record YamlText(String file, Findings findings) {
@@ -26,24 +28,40 @@ record YamlText(String file, Findings findings) {
                     + "|found (unexpected end of stream|undefined alias|unknown escape character|character)"
                     + "|expected (<block end>|',' or '.'|a mapping)|it contains no settings.*");
 
-    /** The settings; empty if there are none. Errors are reported to the findings. */
-    Optional<MappingNode> read(byte[] content) throws IOException {
+    private static final LoadSettings SETTINGS = LoadSettings.builder()
+            .setSchema(new CoreSchema())
+            .setAllowNonScalarKeys(true)
+            .build();
+
+    /** Decodes a file by its byte order mark, or as UTF-8. */
+    static String decode(byte[] content) throws IOException {
         StringWriter text = new StringWriter();
+        new YamlUnicodeReader(new ByteArrayInputStream(content)).transferTo(text);
+        return text.toString();
+    }
+
+    /** The settings; empty if there are none. Errors are reported to the findings. */
+    Optional<MappingNode> read(String text) {
         try {
-            new UnicodeReader(new ByteArrayInputStream(content)).transferTo(text);
-            return settings(text.toString());
-        } catch (CharacterCodingException otherEncoding) {
-            findings.refuse("error loading config file " + file + ": it is not valid UTF-8; save it as UTF-8");
-        } catch (YAMLException | NumberFormatException wrong) {
-            findings.refuse("error loading config file " + file + ": " + errorMessage(wrong, text.toString()));
+            return settings(text);
+        } catch (YamlEngineException | IllegalArgumentException wrong) {
+            findings.refuse("error loading config file " + file + ": " + errorMessage(wrong, text));
+            return Optional.empty();
         }
-        return Optional.empty();
     }
 
     /** Reads the only document. Empty ones may follow it. */
     private Optional<MappingNode> settings(String text) {
-        Iterator<Node> documents =
-                new Yaml(new LoaderOptions()).composeAll(new StringReader(text)).iterator();
+        Iterator<Node> documents = new Composer(SETTINGS, new ParserImpl(SETTINGS, new StreamReader(SETTINGS, text))) {
+            /** The library would merge a mapping into itself without end. */
+            @Override
+            protected MappingNode asMappingNode(Node merged) {
+                if (merged instanceof MappingNode mapping && !mapping.isRecursive()) {
+                    return mapping;
+                }
+                throw new ComposerException("expected a mapping", merged.getStartMark());
+            }
+        };
         if (!documents.hasNext()) {
             return Optional.empty();
         }
@@ -58,7 +76,8 @@ record YamlText(String file, Findings findings) {
         if (Tag.NULL.equals(first.getTag())) {
             return Optional.empty();
         }
-        throw new YAMLException("it contains no settings; write each as \"name: value\", with a space after the colon");
+        throw new YamlEngineException(
+                "it contains no settings; write each as \"name: value\", with a space after the colon");
     }
 
     private static boolean hasMore(Iterator<Node> documents) {
@@ -69,16 +88,17 @@ record YamlText(String file, Findings findings) {
                 }
             }
             return false;
-        } catch (YAMLException broken) {
+        } catch (YamlEngineException broken) {
             return true;
         }
     }
 
-    static String errorMessage(RuntimeException wrong, String text) {
+    private static String errorMessage(RuntimeException wrong, String text) {
         String line = "";
         String problem = String.valueOf(wrong.getMessage());
-        if (wrong instanceof MarkedYAMLException marked && marked.getProblemMark() != null) {
-            line = "line " + (marked.getProblemMark().getLine() + 1) + ": ";
+        if (wrong instanceof MarkedYamlEngineException marked
+                && marked.getProblemMark().isPresent()) {
+            line = "line " + (marked.getProblemMark().get().getLine() + 1) + ": ";
             problem = marked.getProblem();
         }
         Matcher safe = WITHOUT_QUOTE.matcher(problem);

@@ -1,5 +1,6 @@
 package io.kvorum.server.config.tls;
 
+import io.kvorum.net.ServerUrl;
 import io.kvorum.server.config.setting.MemberSettings;
 import io.kvorum.server.config.setting.PartSettings;
 import io.kvorum.server.config.setting.TransportSecurity;
@@ -43,13 +44,22 @@ public final class Restrictions {
 
     /** Takes the selected plug-ins' settings, because a client transport's own TLS listener enforces the restrictions too. */
     public void check(Map<Part, Config> parts) {
-        boolean others = hasTls(MemberSettings.LISTEN_CLIENT_HTTP_URLS)
-                || hasTls(MemberSettings.LISTEN_METRICS_URLS)
+        boolean servesClients = hasTls(MemberSettings.LISTEN_CLIENT_HTTP_URLS)
                 || parts.entrySet().stream().anyMatch(part -> hasTls(part.getKey(), part.getValue()));
-        check(TransportSecurity.CLIENTS, MemberSettings.LISTEN_CLIENT_URLS, others);
-        if (!values.get(PartSettings.PEER_TRANSPORT).equals("none")) {
+        // A CA bundle can be meant for the metrics port alone, but that port authenticates no client of the store.
+        boolean servesMetrics = hasTls(MemberSettings.LISTEN_METRICS_URLS)
+                && !values.get(TransportSecurity.CLIENTS.clientCertificates());
+        check(TransportSecurity.CLIENTS, MemberSettings.LISTEN_CLIENT_URLS, servesClients || servesMetrics);
+        if (!values.get(PartSettings.PEER_TRANSPORT).equals("none") && !hasOnlyLocalPeerPort()) {
             check(TransportSecurity.PEERS, MemberSettings.LISTEN_PEER_URLS, false);
         }
+    }
+
+    /** A sole member is often given the peer settings of a cluster, but keeps the default URL, which no other machine reaches. */
+    private boolean hasOnlyLocalPeerPort() {
+        return values.get(MemberSettings.LISTEN_PEER_URLS).urls().stream()
+                .map(ServerUrl::parse)
+                .allMatch(url -> url.isLoopback() && !url.isSecure());
     }
 
     private boolean hasTls(ConfigKey<UrlList> listen) {

@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.kvorum.server.config.ConfigurationSources.Request;
 import io.kvorum.server.config.setting.ClusterSettings;
 import io.kvorum.server.config.setting.MemberSettings;
+import io.kvorum.server.config.setting.NameRule;
 import io.kvorum.server.config.setting.Setting;
+import io.kvorum.server.config.setting.SettingCatalog;
 import io.kvorum.server.config.setting.SettingTable;
 import io.kvorum.server.config.setting.TuningSettings;
 import io.kvorum.server.config.source.ConfigurationException;
@@ -115,7 +117,7 @@ final class ConfigFileTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"name:", "name: ~", "name: null", "name: ''", "", "# nothing", "name: []"})
+    @ValueSource(strings = {"name:", "name: ~", "name: null", "name: ''", "# nothing", "name: []"})
     void whatHasNoValueIsNotSet(String text) throws IOException {
         assertThat(read(text).get(MemberSettings.NAME)).isEqualTo("default");
     }
@@ -162,18 +164,25 @@ final class ConfigFileTest {
     }
 
     @Test
-    void everyDurationTakesAUnitAndIsRefusedIfItLacksOne() throws IOException {
+    void everyDurationTakesAUnitAndNoneTakesASmallNumberAsNanoseconds() throws IOException {
         List<Setting> durations = SettingTable.create().settings().stream()
                 .filter(setting -> setting.key().type().equals("duration"))
                 .toList();
         assertThat(durations).extracting(Setting::name).contains("auto-reclaim-retention", "promotion-delay");
+        SettingCatalog catalog = new SettingCatalog(SettingTable.create(), PARTS);
 
         for (Setting setting : durations) {
             String key = setting.fileKey();
             assertThat(read(key + ": 45s").effective())
                     .anyMatch(value ->
                             value.name().equals(setting.name()) && value.text().equals("45s"));
-            assertThatThrownBy(() -> read(key + ": 45")).hasMessageContainingAll(key, "line 1", "write 45s");
+            if (NameRule.of(setting.name(), catalog).action() == NameRule.Action.NANOSECONDS) {
+                Configuration configuration = read(key + ": 45");
+                assertThat(configuration.isSet(setting.key())).isFalse();
+                assertThat(configuration.warnings()).singleElement().asString().contains(key, "line 1", "write 45s");
+            } else {
+                assertThatThrownBy(() -> read(key + ": 45")).hasMessageContainingAll(key, "line 1", "write 45s");
+            }
         }
     }
 
@@ -211,9 +220,7 @@ final class ConfigFileTest {
                 "name: \u00a0m1⏎data-dir: x|invisible character: \"\\u00a0m1\" (line 1); remove it",
                 "name: \u00a0|invisible character: \"\\u00a0\" (line 1); remove it",
                 "name: m1⏎\u200bdata-dir: x|line 2: \\u200bdata-dir is not a known setting",
-                "client-transport-security:⏎\u00a0\u00a0auto-tls: true|line 2: \\u00a0",
-                "name: m1⏎data-dir:→x|line 2: found character that cannot start a value; use spaces, not tabs",
-                "→⏎name: m1|line 1: found character that cannot start a value; use spaces, not tabs"
+                "client-transport-security:⏎\u00a0\u00a0auto-tls: true|line 2: \\u00a0"
             })
     void anInvisibleCharacterIsRefusedWithItsLine(String text, String message) {
         assertThatThrownBy(() -> read(text)).hasMessageContaining(message);

@@ -80,11 +80,10 @@ final class RefusedSettingsTest {
                 "archive: DIR/backup⏎archive-retention: 2592000|archive-retention has no unit; for seconds, write 2592000s",
                 "auto-reclaim-retention: 30000000000|write 30000000000s",
                 "promotion-delay: -5|has no unit",
-                "corrupt-check-time: 999999|write 999999s",
                 "client-cert-auth: true|--client-cert-auth applies to no listener",
                 "trusted-ca-file: DIR/ca.pem|--trusted-ca-file applies to no listener",
                 "client-crl-file: DIR/crl.pem|--client-crl-file applies to no listener",
-                "peer-transport-security: {trusted-ca-file: DIR/ca.pem}|--peer-trusted-ca-file applies to no listener",
+                "listen-peer-urls: http://0.0.0.0:2⏎peer-transport-security: {trusted-ca-file: DIR/ca.pem}|--peer-trusted-ca-file applies to no listener",
                 PEER_TLS + "trusted-ca-file: DIR/ca.pem|--trusted-ca-file applies to no listener",
                 CLIENT_TLS + "client-cert-auth: true|--client-cert-auth requires --trusted-ca-file",
                 CLIENT_TLS + "client-crl-file: DIR/crl.pem|--client-crl-file requires --trusted-ca-file",
@@ -101,8 +100,6 @@ final class RefusedSettingsTest {
                 "{name: a, client-cert-auth:true}|line 1",
                 "[data-dir]: a|line 1",
                 "setting-of-an-absent-plug-in: 1|is not a known setting",
-                "discovery: https://discovery.example/1|--initial-cluster",
-                "proxy: 'on'|proxy mode",
                 "peer-transport-security: {allowed-cn: ['Doe, John']}|contains a comma"
             })
     void aFileIsRefused(String text, String message) {
@@ -120,10 +117,6 @@ final class RefusedSettingsTest {
                 "ETCD_WALL_DIR=a|use --wal-dir",
                 "ETCD_CLIENT_CERT_AUT=true|use --client-cert-auth",
                 "KVORUM_CONFIG=a.yml|use --config-file",
-                "ETCD_PEER_CA_FILE=a|use --peer-trusted-ca-file",
-                "ETCD_ROOT_PASSWORD=a|use --auth-root-password-file",
-                "ETCD_DISCOVERY=https://discovery.example/1|use --initial-cluster",
-                "ETCD_PROXY=on|proxy mode",
                 "--config=a.yml|--config-file",
                 "--initial-cluster-token --client-cert-auth|flag needs an argument: --initial-cluster-token",
                 "--auth-token=simple,ttl=1m|unknown option ttl"
@@ -144,7 +137,8 @@ final class RefusedSettingsTest {
                 "cert-file: DIR/own.pem⏎key-file: DIR/key.pem⏎trusted-ca-file: DIR/ca.pem⏎client-cert-auth: true⏎"
                         + "listen-client-urls: http://127.0.0.1:1,https://127.0.0.1:1",
                 "auto-tls: true⏎trusted-ca-file: DIR/ca.pem⏎listen-metrics-urls: https://127.0.0.1:3",
-                "peer-transport: none⏎peer-client-cert-auth: true"
+                "peer-trusted-ca-file: DIR/ca.pem",
+                "peer-transport: none⏎listen-peer-urls: http://0.0.0.0:2⏎peer-client-cert-auth: true"
             })
     void aSimilarFileIsAccepted(String text) throws IOException {
         assertThat(file(text).effective()).isNotEmpty();

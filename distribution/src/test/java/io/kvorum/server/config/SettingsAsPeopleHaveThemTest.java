@@ -222,7 +222,8 @@ final class SettingsAsPeopleHaveThemTest {
                 "--peer-cert-allowed-hostname=m1.example"
             })
     void aRestrictionWithoutTlsIsRefused(String flag) {
-        assertThatThrownBy(() -> read(flag)).hasMessageStartingWith(flag.split("=")[0] + " applies to no listener");
+        assertThatThrownBy(() -> read(flag, "--listen-peer-urls=http://10.0.0.1:2380"))
+                .hasMessageStartingWith(flag.split("=")[0] + " applies to no listener");
     }
 
     @ParameterizedTest

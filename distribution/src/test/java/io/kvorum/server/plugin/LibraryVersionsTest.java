@@ -79,7 +79,7 @@ final class LibraryVersionsTest {
     void theBuildHasNotedWhatParentsManage() {
         assertThat(LibraryVersions.ofThisBuild().builtWith())
                 .extracting(Library::artifact)
-                .contains("netty-common", "jackson-core", "snakeyaml", "slf4j-api", "logback-classic", "gson")
+                .contains("netty-common", "jackson-core", "snakeyaml-engine", "slf4j-api", "logback-classic", "gson")
                 .contains("caffeine", "guava", "opentelemetry-api", "kotlin-stdlib", "protobuf-java", "grpc-core")
                 .contains("kvorum-api", "kvorum-transport-grpc");
     }

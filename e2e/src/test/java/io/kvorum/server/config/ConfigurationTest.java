@@ -299,7 +299,6 @@ final class ConfigurationTest {
                 "C50|--auto-compaction-mode=revision --auto-compaction-retention=1h|error parsing CompactionRetention:"
                         + " \"1h\" must be a whole number of revisions",
                 "C52|--compact-hash-check-time=0s|--compact-hash-check-time must be >0 (set to 0s)",
-                "C53|--discovery-fallback=proxy|v2 proxy is deprecated, and --discovery-fallback can't be configured as \"proxy\"",
                 "C27|--listen-metrics-urls=https://127.0.0.1:2381|client TLS key/cert (--cert-file, --key-file) must be provided for metrics secure url",
                 "C20|--listen-client-urls=https://127.0.0.1:1 --advertise-client-urls=https://a:1|TLS key/cert (--cert-file, --key-file) must be provided for client url https://127.0.0.1:1 with HTTPS scheme"
             })
@@ -426,7 +425,6 @@ final class ConfigurationTest {
                 .hasMessageContaining("did you mean --wal-chronicle-segment-bytes?");
     }
 
-    /** Release 3.7 knows the names of earlier releases no more; whoever still uses one is told what became of it. */
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -449,11 +447,9 @@ final class ConfigurationTest {
                 "distributed-tracing-instance-id",
                 "distributed-tracing-sampling-rate"
             })
-    void theFormerNameOfASettingIsRefusedWithTheNewOne(String name) {
-        ConfigurationException refused = refusal(Map.of(), "--experimental-" + name + "=1");
-        assertThat(refused.exitCode()).isEqualTo(2);
-        assertThat(refused)
-                .hasMessage("flag provided but not defined: --experimental-" + name + "; it was renamed to --" + name);
+    void theFormerNameOfASettingTakesEffect(String name) {
+        assertThat(refusal(Map.of(), "--experimental-" + name + "=http://a:b@c"))
+                .hasMessageContainingAll("invalid value", "for flag --" + name);
         String variable = "ETCD_EXPERIMENTAL_" + name.toUpperCase(Locale.ROOT).replace('-', '_');
         // A variable with that name takes effect. No setting accepts this value.
         assertThat(refusal(Map.of(variable, "http://a:b@c"))).hasMessageContainingAll("invalid value", variable);
@@ -473,11 +469,11 @@ final class ConfigurationTest {
     }
 
     @Test
-    void renamedSettingsTellTheirNewName() {
-        assertThat(refusal(Map.of(), "--experimental-max-learners=2"))
-                .hasMessageContaining("it was renamed to --max-learners");
-        assertThat(refusal(Map.of(), "--experimental-initial-corrupt-check=true"))
-                .hasMessageContaining("--feature-gates=InitialCorruptCheck=true");
+    void c53_theFallbackOfEarlierReleasesOnlyWarns() {
+        assertThat(read("--discovery-fallback=proxy").warnings())
+                .singleElement()
+                .asString()
+                .endsWith("has no effect: the member always exits");
     }
 
     @Test

@@ -69,11 +69,11 @@ abstract class WorkRecipesContract extends NamespaceContract {
         nested.commit();
         queue.add("first");
         assertThat(keys.keys(name + "/")).last().asString().matches(name + "/\\d{19}");
-        keys.put(name + "/1000", "from a Go producer whose clock is behind");
+        keys.put(name + "/20000000000", "from a Go producer whose clock is behind");
         queue.add("third");
 
         assertThat(queue.take().value()).isEqualTo("first");
-        assertThat(queue.take().key()).isEqualTo(name + "/1000");
+        assertThat(queue.take().key()).isEqualTo(name + "/20000000000");
         assertThat(queue.poll(Duration.ZERO).orElseThrow().value()).isEqualTo("third");
         assertThat(queue.poll(Duration.ofMillis(50))).isEmpty();
         assertThat(keys.keys(name + "/")).hasSize(40);
@@ -114,16 +114,16 @@ abstract class WorkRecipesContract extends NamespaceContract {
 
     @Test
     void aConsumerWhoseResponseIsLostGetsItsItemOrLearnsWhichOneIsInDoubt() throws InterruptedException {
-        keys.put(name + "/4711", "item");
+        keys.put(name + "/1700000000000004711", "item");
         try (LossyProxy proxy = new LossyProxy(endpoint());
                 EtcdClient unlucky = Checks.client(proxy.endpoint())) {
-            proxy.dropResponseTo("/4711", () -> keys.get(name + "/4711").isEmpty());
+            proxy.dropResponseTo("/1700000000000004711", () -> keys.get(name + "/1700000000000004711").isEmpty());
             DistributedQueue<String> queue = DistributedQueue.of(Keys.strings(unlucky), name);
 
             if (deduplicatesWrites()) {
                 assertThat(queue.take().value()).isEqualTo("item");
             } else {
-                assertThatThrownBy(queue::take).hasMessageContainingAll(name + "/4711", "may have been removed");
+                assertThatThrownBy(queue::take).hasMessageContainingAll(name + "/1700000000000004711", "may have been removed");
             }
             assertThat(proxy.hasDropped()).isTrue();
         }

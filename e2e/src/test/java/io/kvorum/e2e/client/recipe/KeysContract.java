@@ -8,7 +8,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.kvorum.api.error.Retry;
 import io.kvorum.api.error.StatusCode;
 import io.kvorum.api.etcdserverpb.CompactionRequest;
-import io.kvorum.client.EtcdClient;
 import io.kvorum.client.Watcher;
 import io.kvorum.client.error.EtcdException;
 import io.kvorum.client.error.FencedException;
@@ -138,25 +137,38 @@ abstract class KeysContract extends EverydayCallsContract {
     }
 
     @Test
-    void aTypedWatchSurvivesAValueThatDoesNotDecodeButNotABugOfItsListener() {
-        BlockingQueue<Object> seen = new LinkedBlockingQueue<>();
+    void aValueThatDoesNotDecodeEndsAWatchUnlessItsListenerHandlesIt() {
+        BlockingQueue<Object> careless = new LinkedBlockingQueue<>();
+        BlockingQueue<Object> careful = new LinkedBlockingQueue<>();
         RuntimeException bug = new IllegalStateException();
-        try (EtcdClient warned = EtcdClient.to(List.of(endpoint()))
-                        .timeout(Checks.LIMIT)
-                        .warnings(seen::add)
-                        .build();
-                Watcher watcher = Keys.strings(warned)
-                        .withValues(NUMBER)
-                        .watchPrefix(name, change -> seen.add(change.value().orElseThrow(() -> bug)), seen::add)) {
-            keys.transaction().put(name + "/a", "secret").put(name + "/b", "1").commit();
+        Keys<String, Integer> numbers = keys.withValues(NUMBER);
+        try (Watcher ending = numbers.watchPrefix(name, change -> careless.add(change.value()), careless::add);
+                Watcher continuing = numbers.watchPrefix(
+                        name,
+                        change -> {
+                            try {
+                                careful.add(change.value().orElseThrow(() -> bug));
+                            } catch (NumberFormatException undecodable) {
+                                careful.add("skipped " + change.key());
+                            }
+                        },
+                        careful::add)) {
+            long revision = keys.transaction()
+                    .put(name + "/a", "secret")
+                    .put(name + "/b", "1")
+                    .commit()
+                    .revision();
             keys.delete(name + "/b");
 
-            assertThat(next(seen))
-                    .asString()
-                    .contains(name + "/a", "NumberFormatException")
-                    .doesNotContain("secret");
-            assertThat(next(seen)).isEqualTo(1);
-            assertThat(next(seen)).isSameAs(bug);
+            assertThat(List.of(next(careful), next(careful), next(careful)))
+                    .containsExactly("skipped " + name + "/a", 1, bug);
+            assertThat(next(careless))
+                    .isInstanceOfSatisfying(NumberFormatException.class, failure -> assertThat(failure.getSuppressed())
+                            .singleElement()
+                            .asString()
+                            .contains(name + "/a@" + revision)
+                            .doesNotContain("secret"));
+            assertThat(careless).isEmpty();
         }
     }
 }

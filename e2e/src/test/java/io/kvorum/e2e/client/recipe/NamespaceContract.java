@@ -35,6 +35,7 @@ import io.kvorum.client.recipe.Subscription;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** {@link EtcdClient#inNamespace}. The keys just outside the namespace are {@code name} and {@code name0}. */
@@ -150,6 +151,22 @@ abstract class NamespaceContract extends KeysContract {
         }
     }
 
+    @Test
+    void aLockGuardsWritesInEveryNamespaceThatContainsItsKey() throws InterruptedException {
+        Ownership held = DistributedLock.of(inside(), "a/lock").withTtl(LONG_TTL).lock();
+        List<Keys<String, String>> guarded = Stream.of(client, client.inNamespace(name + "/"), inside().inNamespace("a/"))
+                .map(view -> Keys.strings(view).guardedBy(held))
+                .toList();
+
+        guarded.forEach(view -> view.put(name, "held"));
+        held.close();
+
+        assertThat(guarded).allSatisfy(view -> {
+            assertThatThrownBy(() -> view.put(name, "released")).isInstanceOf(FencedException.class);
+            assertThat(view.get(name)).contains("held");
+        });
+    }
+
     /** One client's recipes share a watch stream and batches of additions. */
     @Test
     void recipesOfOneNameInTwoNamespacesAreIndependent() throws InterruptedException {
@@ -166,8 +183,9 @@ abstract class NamespaceContract extends KeysContract {
                 second.keys().put("state", "b");
             }
             result(waiting).close();
-            assertThatThrownBy(() -> Keys.strings(views.get(1)).guardedBy(first).put("state", "a"))
-                    .isInstanceOf(FencedException.class);
+            assertThatThrownBy(() -> Keys.strings(views.get(1)).guardedBy(first))
+                    .isInstanceOf(IllegalArgumentException.class)
+                    .hasMessageContainingAll(name + "/a/" + first.key(), name + "/b/");
         }
 
         IntStream.range(0, 20)

@@ -9,7 +9,7 @@ import java.util.Optional;
  * @param revision the revision of the change
  */
 public record Change<K, V>(K key, Optional<Entry<K, V>> entry, long revision) {
-    /** The new value, or empty if the key was deleted. */
+    /** The new value, or empty if the key was deleted. Throws as {@link Entry#value} does if the value does not decode. */
     public Optional<V> value() {
         return entry.map(Entry::value);
     }

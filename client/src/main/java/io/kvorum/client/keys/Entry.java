@@ -25,9 +25,14 @@ public final class Entry<K, V> {
         return keys.decode(stored.getKey().toByteArray());
     }
 
-    /** The value. */
+    /** The value. If it does not decode, this throws the codec's exception, with a suppressed one that names the key and revision. */
     public V value() {
-        return values.decode(stored.getValue().toByteArray());
+        try {
+            return values.decode(stored.getValue().toByteArray());
+        } catch (RuntimeException undecodable) {
+            undecodable.addSuppressed(new IllegalArgumentException("the value of " + this + " cannot be decoded"));
+            throw undecodable;
+        }
     }
 
     /** The revision that created the key. */

@@ -247,7 +247,7 @@ public final class Keys<K, V> {
      * @param startRevision the first revision to report, or 0 for the next one
      * @param listener receives each change in order, one at a time, on a callback thread
      * @param onError called once if the watch ends by itself, for example with {@link CompactedException} or with an exception of the
-     *     listener. An exception for a value that the codec cannot decode only causes a warning
+     *     listener. {@link Change#value} throws the codec's exception if a value does not decode; catch it there to continue
      */
     public Watcher watchPrefix(
             K prefix,
@@ -264,24 +264,8 @@ public final class Keys<K, V> {
         // Progress notifications keep the resume position of an idle watch ahead of compaction.
         return client.watch(
                 request.setProgressNotify(true).build(),
-                response -> response.getEventsList().forEach(event -> deliver(decode(event), listener)),
+                response -> response.getEventsList().forEach(event -> listener.accept(decode(event))),
                 onError);
-    }
-
-    private void deliver(Change<K, V> change, Consumer<? super Change<K, V>> listener) {
-        try {
-            listener.accept(change);
-        } catch (RuntimeException failure) {
-            try {
-                var unused = change.value();
-            } catch (RuntimeException undecodable) {
-                // A codec's message may quote the value.
-                client.warn("a watch has skipped " + change.entry().orElseThrow() + ", whose value cannot be decoded: "
-                        + undecodable.getClass().getName());
-                return;
-            }
-            throw failure;
-        }
     }
 
     /** The client that this view uses. */

@@ -7,4 +7,9 @@ import io.kvorum.api.etcdserverpb.Compare;
 public interface Fence {
     /** The comparison that must be true for a write to be applied. */
     Compare condition();
+
+    /** The comparison for a view with this namespace, which is empty for none. By default, {@link #condition} applies to every view. */
+    default Compare conditionIn(String namespace) {
+        return condition();
+    }
 }

@@ -77,15 +77,13 @@ public final class Keys<K, V> {
     /**
      * Returns a view whose writes and transactions are applied only while the fence holds, in addition to any fences of this view.
      * Otherwise they throw {@link FencedException}. Plain reads and watches are not guarded.
+     *
+     * @throws IllegalArgumentException if the fence is a lock whose key is outside this view's namespace
      */
     public Keys<K, V> guardedBy(Fence fence) {
-        return new Keys<>(
-                client,
-                keys,
-                values,
-                lease,
-                Stream.concat(fences.stream(), Stream.of(fence.condition())).toList(),
-                reads);
+        List<Compare> all = Stream.concat(fences.stream(), Stream.of(fence.conditionIn(client.namespace())))
+                .toList();
+        return new Keys<>(client, keys, values, lease, all, reads);
     }
 
     /** Returns a view whose reads need no quorum, and may be outdated. Transactions and updates stay linearizable. */

@@ -1,5 +1,6 @@
 package io.kvorum.client.recipe;
 
+import com.google.protobuf.ByteString;
 import io.kvorum.api.etcdserverpb.Compare;
 import io.kvorum.api.etcdserverpb.RangeResponse;
 import io.kvorum.client.KeptLease;
@@ -14,7 +15,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A held lock, semaphore permit or leadership. It belongs to no thread: any thread may use and close it. Thread-safe.
+ * A held lock, semaphore permit, leadership or {@link Claim}. It belongs to no thread: any thread may use and close it. Thread-safe.
  *
  * <p>A process can be paused for longer than its lease, so no local check proves that it is still the owner. Write through {@link #keys()},
  * or pass {@link #fencingToken()} to the resource that the lock protects.
@@ -65,7 +66,7 @@ public final class Ownership implements Fence, AutoCloseable {
         ended.await();
     }
 
-    /** The key that represents this owner: the name, a slash, and the lease ID in hexadecimal. */
+    /** The key that represents this owner. Except for a claim, it is the name, a slash, and the lease ID in hexadecimal. */
     public String key() {
         return ticket.key().toStringUtf8();
     }
@@ -78,7 +79,7 @@ public final class Ownership implements Fence, AutoCloseable {
         return ticket.createRevision();
     }
 
-    /** The linearizable read that confirmed the acquisition. It contains the owner's key. */
+    /** The linearizable read that confirmed the acquisition. It contains the owner's key; for a claim, only the revision. */
     public RangeResponse acquisition() {
         return acquisition;
     }
@@ -91,6 +92,18 @@ public final class Ownership implements Fence, AutoCloseable {
     @Override
     public Compare condition() {
         return ticket.unchanged();
+    }
+
+    @Override
+    public Compare conditionIn(String namespace) {
+        String own = ticket.queue().client().namespace();
+        ByteString key = ByteString.copyFromUtf8(own).concat(ticket.key());
+        ByteString prefix = ByteString.copyFromUtf8(namespace);
+        if (!key.startsWith(prefix) || key.equals(prefix)) {
+            throw new IllegalArgumentException(own + key() + " cannot guard writes in the namespace " + namespace
+                    + "; acquire it in that namespace, or write through a view that contains both");
+        }
+        return condition().toBuilder().setKey(key.substring(prefix.size())).build();
     }
 
     /** False once this was closed or lost, or the {@linkplain KeptLease local deadline} of its lease has passed. Makes no request. */

@@ -127,7 +127,7 @@ public final class Keys<K, V> {
         return reads.toBuilder().setKey(encodeKey(key)).build();
     }
 
-    Optional<Entry<K, V>> firstEntry(RangeResponse found) {
+    private Optional<Entry<K, V>> firstEntry(RangeResponse found) {
         return found.getKvsList().stream().findFirst().map(this::decode);
     }
 
@@ -219,8 +219,8 @@ public final class Keys<K, V> {
     }
 
     /**
-     * Reads and writes several keys atomically, and returns the function's result. If another client has changed a key that the function
-     * has read, nothing is written, and the function runs again; so it must have no other effects. If it throws, nothing is written.
+     * Reads and writes several keys atomically, and returns the function's result. If another client has changed a key or a prefix that
+     * the function has read, nothing is written, and the function runs again; so it must have no other effects. If it throws, nothing is written.
      * Each attempt has its own request ID, which replaces that of {@link EtcdClient#called}.
      *
      * @throws EtcdException with {@code ABORTED} if conflicts last for the client's timeout; otherwise as {@link Transaction#commit}
@@ -288,6 +288,10 @@ public final class Keys<K, V> {
                 entry.key(),
                 event.getType() == Event.EventType.DELETE ? Optional.empty() : Optional.of(entry),
                 entry.modRevision());
+    }
+
+    K decodeKey(ByteString key) {
+        return keys.decode(key.toByteArray());
     }
 
     ByteString encodeValue(V value) {

@@ -69,6 +69,10 @@ public final class Transaction<K, V> {
         return this;
     }
 
+    void require(Compare.Builder condition) {
+        request.addCompare(condition);
+    }
+
     private Compare.Builder compare(K key, Compare.CompareTarget target) {
         if (inFailureBranch) {
             throw new IllegalStateException("conditions must come before otherwise()");

@@ -1,6 +1,7 @@
 package io.kvorum.e2e.client.recipe;
 
 import io.kvorum.api.etcdserverpb.LeaseRevokeRequest;
+import io.kvorum.client.ClientListener;
 import io.kvorum.client.EtcdClient;
 import io.kvorum.client.keys.Entry;
 import io.kvorum.client.keys.Keys;
@@ -25,6 +26,19 @@ final class Checks {
 
     static EtcdClient client(String endpoints) {
         return EtcdClient.to(List.of(endpoints.split(","))).timeout(LIMIT).build();
+    }
+
+    /** A client that runs an action after each call. */
+    static EtcdClient client(String endpoint, Runnable afterCall) {
+        return EtcdClient.to(List.of(endpoint))
+                .timeout(LIMIT)
+                .listener(new ClientListener() {
+                    @Override
+                    public void callEnded(EndedCall call) {
+                        afterCall.run();
+                    }
+                })
+                .build();
     }
 
     static <T> T result(CompletableFuture<T> future) {

@@ -1,54 +1,48 @@
 package io.kvorum.client.recipe;
 
-import com.google.protobuf.ByteString;
+import io.kvorum.api.error.ErrorCode;
 import io.kvorum.api.error.Retry;
-import io.kvorum.api.etcdserverpb.RangeRequest;
-import io.kvorum.api.etcdserverpb.RangeResponse;
-import io.kvorum.api.etcdserverpb.WatchCreateRequest;
-import io.kvorum.api.mvccpb.KeyValue;
 import io.kvorum.client.EtcdClient;
-import io.kvorum.client.Watcher;
-import io.kvorum.client.error.CompactedException;
+import io.kvorum.client.KeptLease;
 import io.kvorum.client.error.EtcdException;
 import io.kvorum.client.http2.Deadline;
+import io.kvorum.client.keys.Codec;
 import io.kvorum.client.keys.Entry;
-import io.kvorum.client.keys.KeyPrefix;
 import io.kvorum.client.keys.Keys;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.TimeUnit;
 
 /**
  * A first-in, first-out work queue with the keys of the {@code Queue} in etcd's Go recipes: the name, a slash, and a time in nanoseconds.
- * The order is that of the revisions, not of the clocks. Taking an item deletes it, so exactly one consumer gets it, and it is gone if that
- * consumer then crashes. Immutable and thread-safe.
+ * The order is that of the revisions, not of the clocks. {@link #take} deletes an item, so it is gone if its consumer then crashes, whereas
+ * {@link #claim} keeps it until it is completed. Other keys under the name are ignored. Immutable and thread-safe.
  *
  * @param <V> the type of the items
  */
 public final class DistributedQueue<V> {
-    private static final int CANDIDATES_MAX = 16;
-
-    /** A watch misses the items of a cluster that was restored to an earlier revision, so a consumer reads again after this time. */
-    private static final long WATCH_NANOS_MAX = TimeUnit.MINUTES.toNanos(1);
-
     private final Keys<String, V> keys;
     private final EtcdClient client;
-    private final String name;
-    private final KeyPrefix items;
+    private final QueueItems items;
+    private final Duration ttl;
 
-    private DistributedQueue(Keys<String, V> keys, String name) {
+    private DistributedQueue(Keys<String, V> keys, QueueItems items, Duration ttl) {
         this.keys = keys;
         this.client = keys.client();
-        this.name = name;
-        this.items = new KeyPrefix(ByteString.copyFromUtf8(name + "/"));
+        this.items = items;
+        this.ttl = ttl;
     }
 
     /** Returns the queue of this name, with the codec, lease and fences of {@code keys}. Makes no request. */
     public static <V> DistributedQueue<V> of(Keys<String, V> keys, String name) {
-        return new DistributedQueue<>(keys, name);
+        return new DistributedQueue<>(keys, new QueueItems(keys.client(), name), Leases.DEFAULT_TTL);
+    }
+
+    /** Returns this queue with another TTL, in whole seconds: how long a claim outlives a consumer that crashes or is cut off; 10 by default. */
+    public DistributedQueue<V> withTtl(Duration newTtl) {
+        return new DistributedQueue<>(keys, items, Leases.checkTtl(newTtl));
     }
 
     /**
@@ -59,7 +53,7 @@ public final class DistributedQueue<V> {
     public void add(V item) {
         String key;
         do {
-            key = name + "/" + ChronoUnit.NANOS.between(Instant.EPOCH, Instant.now());
+            key = items.name() + "/" + ChronoUnit.NANOS.between(Instant.EPOCH, Instant.now());
         } while (!keys.transaction()
                 .withRequestId()
                 .ifAbsent(key)
@@ -69,8 +63,8 @@ public final class DistributedQueue<V> {
     }
 
     /**
-     * Removes the oldest item, and waits for one if necessary, also through outages. An interrupt during the removal stays pending, so that
-     * the item is not lost.
+     * Removes the oldest unclaimed item, and waits for one if necessary, also through outages. An interrupt during the removal stays pending,
+     * so that the item is not lost.
      *
      * @throws EtcdException with {@link Retry#UNKNOWN_OUTCOME} if the item that the message names may have been removed
      */
@@ -84,54 +78,15 @@ public final class DistributedQueue<V> {
     }
 
     private Optional<Entry<String, V>> poll(Deadline deadline) throws InterruptedException {
-        RangeRequest.Builder oldest = items.range()
-                .setSortTarget(RangeRequest.SortTarget.MOD)
-                .setSortOrder(RangeRequest.SortOrder.ASCEND)
-                .setLimit(1);
-        while (true) {
-            RangeResponse found =
-                    Retries.call(client, deadline, () -> client.kv().range(oldest.build()));
-            long first = found.getKvsCount() == 0 ? 0 : found.getKvs(0).getModRevision();
-            long last = first;
-            for (KeyValue candidate : found.getKvsList()) {
-                if (isItem(candidate) && claim(keys.decode(candidate), deadline)) {
-                    return Optional.of(keys.decode(candidate));
-                }
-                last = candidate.getModRevision();
-            }
-            if (found.getMore()) {
-                // Other keys may have the last revision too, so the next page begins with it.
-                long grown = 2 * oldest.getLimit();
-                oldest.setMinModRevision(last).setLimit(first == last ? grown : Math.min(grown, CANDIDATES_MAX));
-            } else if (deadline.passed()) {
-                return Optional.empty();
-            } else {
-                Retries.call(client, deadline, () -> awaitPut(found.getHeader().getRevision(), deadline));
-                oldest.clearMinModRevision().setLimit(1);
-            }
-        }
+        return items.first(deadline, item -> remove(keys.decode(item), deadline));
     }
 
-    /** The keys of a queue with a nested name have another slash. */
-    private boolean isItem(KeyValue candidate) {
-        return !candidate
-                .getKey()
-                .substring(items.prefix().size())
-                .toStringUtf8()
-                .contains("/");
-    }
-
-    private boolean claim(Entry<String, V> item, Deadline deadline) throws InterruptedException {
+    private Optional<Entry<String, V>> remove(Entry<String, V> item, Deadline deadline) throws InterruptedException {
         while (true) {
             Retries.checkInterrupt();
             try {
-                return keys.transaction()
-                        .withRequestId()
-                        .ifModRevision(item.key(), item.modRevision())
-                        .delete(item.key())
-                        .commitAsync()
-                        .join()
-                        .succeeded();
+                var removal = items.ifAvailable(keys, item).delete(item.key()).commitAsync();
+                return removal.join().succeeded() ? Optional.of(item) : Optional.empty();
             } catch (CompletionException failed) {
                 if (!(failed.getCause() instanceof EtcdException failure)) {
                     throw failed.getCause() instanceof RuntimeException cause ? cause : failed;
@@ -149,16 +104,44 @@ public final class DistributedQueue<V> {
         }
     }
 
-    private boolean awaitPut(long after, Deadline deadline) {
-        WatchCreateRequest puts = items.watch()
-                .setStartRevision(after + 1)
-                .addFilters(WatchCreateRequest.FilterType.NODELETE)
-                .build();
-        try (Watcher watcher = client.watch(puts)) {
-            return watcher.next(Duration.ofNanos(Math.max(1, Math.min(deadline.left(), WATCH_NANOS_MAX))))
-                    .isPresent();
-        } catch (CompactedException missed) {
-            return true;
+    /**
+     * Claims the oldest unclaimed item, and waits for one if necessary, also through outages. Other consumers skip the item until the claim is
+     * closed or lost. Consumers of etcd's Go recipes ignore claims, so they must not use the same queue.
+     */
+    public Claim<V> claim() throws InterruptedException {
+        return claim(Deadline.NEVER).orElseThrow();
+    }
+
+    /** Like {@link #claim}, but returns empty after the timeout, or throws if the cluster is unavailable then. */
+    public Optional<Claim<V>> tryClaim(Duration timeout) throws InterruptedException {
+        return claim(Retries.after(timeout));
+    }
+
+    private Optional<Claim<V>> claim(Deadline deadline) throws InterruptedException {
+        return items.first(deadline, item -> Retries.call(client, deadline, () -> claim(keys.decode(item))));
+    }
+
+    /** Safe to repeat: revoking the lease of a failed attempt undoes a put whose response was lost. */
+    private Optional<Claim<V>> claim(Entry<String, V> item) {
+        KeptLease lease = client.keep(ttl);
+        String key = items.claimKey(item.key());
+        Optional<Claim<V>> claim = Optional.empty();
+        try {
+            Keys<String, String> leased = keys.withValues(Codec.STRING).withLease(lease.id());
+            var result = items.ifAvailable(leased, item).put(key, "").commit();
+            if (result.succeeded()) {
+                WaitQueue lock = WaitQueue.of(client, keys.encodeKey(key), new Admission.Exclusive());
+                Ticket ticket = new Ticket(lock.withTtl(ttl), lease, keys.encodeKey(key), result.revision());
+                claim = Optional.of(new Claim<>(keys, item, ticket));
+            }
+            return claim;
+        } catch (EtcdException failure) {
+            boolean expired = failure.is(ErrorCode.LEASE_NOT_FOUND);
+            throw expired ? EtcdException.unreached("the lease expired before it claimed " + item, failure) : failure;
+        } finally {
+            if (claim.isEmpty()) {
+                Leases.revoke(client, lease, ttl);
+            }
         }
     }
 }

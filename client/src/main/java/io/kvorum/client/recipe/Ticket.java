@@ -50,6 +50,16 @@ final class Ticket {
         this.key = queue.prefix().prefix().concat(ByteString.copyFromUtf8(Long.toHexString(lease.id())));
     }
 
+    /** For a key that the caller has created, on a lease that was granted for it alone. */
+    Ticket(WaitQueue queue, KeptLease lease, ByteString key, long createRevision) {
+        this.queue = queue;
+        this.client = queue.client();
+        this.lease = lease;
+        this.ownsLease = true;
+        this.key = key;
+        this.createRevision = createRevision;
+    }
+
     WaitQueue queue() {
         return queue;
     }

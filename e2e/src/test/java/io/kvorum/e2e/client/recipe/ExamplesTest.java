@@ -70,7 +70,8 @@ final class ExamplesTest {
                             "report/state=done",
                             "shipments/17=due",
                             "shop/reservations/17=lamp",
-                            "shop/stock/lamp=0");
+                            "shop/stock/lamp=0",
+                            "thumbnails/photo-17=ready");
         } finally {
             System.setOut(console);
         }

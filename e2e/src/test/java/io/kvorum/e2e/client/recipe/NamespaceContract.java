@@ -153,8 +153,10 @@ abstract class NamespaceContract extends KeysContract {
 
     @Test
     void aLockGuardsWritesInEveryNamespaceThatContainsItsKey() throws InterruptedException {
-        Ownership held = DistributedLock.of(inside(), "a/lock").withTtl(LONG_TTL).lock();
-        List<Keys<String, String>> guarded = Stream.of(client, client.inNamespace(name + "/"), inside().inNamespace("a/"))
+        Ownership held =
+                DistributedLock.of(inside(), "a/lock").withTtl(LONG_TTL).lock();
+        List<Keys<String, String>> guarded = Stream.of(
+                        client, client.inNamespace(name + "/"), inside().inNamespace("a/"))
                 .map(view -> Keys.strings(view).guardedBy(held))
                 .toList();
 

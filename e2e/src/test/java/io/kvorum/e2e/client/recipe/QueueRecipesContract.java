@@ -49,7 +49,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Locks, semaphores and elections against one server. */
-abstract class QueueRecipesContract extends WorkRecipesContract {
+abstract class QueueRecipesContract extends ClaimsContract {
     private DistributedLock lock() {
         return DistributedLock.of(client, name).withTtl(LONG_TTL);
     }

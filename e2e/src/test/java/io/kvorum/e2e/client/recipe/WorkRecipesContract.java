@@ -1,15 +1,22 @@
 package io.kvorum.e2e.client.recipe;
 
+import static io.kvorum.e2e.client.recipe.Checks.LONG_TTL;
 import static io.kvorum.e2e.client.recipe.Checks.result;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.kvorum.client.ClientListener;
+import io.kvorum.api.etcdserverpb.LeaseGrantRequest;
 import io.kvorum.client.EtcdClient;
+import io.kvorum.client.KeptLease;
 import io.kvorum.client.keys.Keys;
 import io.kvorum.client.keys.Transaction;
 import io.kvorum.client.recipe.DistributedBarrier;
+import io.kvorum.client.recipe.DistributedCounter;
+import io.kvorum.client.recipe.DistributedLock;
 import io.kvorum.client.recipe.DistributedQueue;
+import io.kvorum.client.recipe.Ownership;
+import io.kvorum.client.recipe.ServiceRegistry;
+import io.kvorum.client.recipe.Subscription;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,15 +33,7 @@ abstract class WorkRecipesContract extends NamespaceContract {
 
     /** A client that releases a permit after each call. */
     private EtcdClient counting(Semaphore calls) {
-        return EtcdClient.to(List.of(endpoint()))
-                .timeout(Checks.LIMIT)
-                .listener(new ClientListener() {
-                    @Override
-                    public void callEnded(EndedCall call) {
-                        calls.release();
-                    }
-                })
-                .build();
+        return Checks.client(endpoint(), calls::release);
     }
 
     @Test
@@ -80,6 +79,37 @@ abstract class WorkRecipesContract extends NamespaceContract {
     }
 
     @Test
+    void aQueueTakesOnlyItsOwnItems() throws InterruptedException {
+        DistributedCounter.of(client, name + "/done").incrementAndGet();
+        DistributedCounter.of(client, name + "/20270109").incrementAndGet();
+        DistributedBarrier.of(client, name + "/17").hold();
+        // In hexadecimal, this ID has only decimal digits, like an item's key.
+        long digits = 0x1234567890123456L;
+        client.lease()
+                .leaseGrant(LeaseGrantRequest.newBuilder()
+                        .setID(digits)
+                        .setTTL(LONG_TTL.toSeconds())
+                        .build());
+        try (KeptLease lease = client.keep(digits, renewal -> {});
+                Ownership sameName = DistributedLock.of(client, name + "/queue").lock(lease);
+                Ownership below = DistributedLock.of(client, name + "/lock").lock(lease);
+                Subscription instance =
+                        ServiceRegistry.of(client, name).withTtl(LONG_TTL).register("host-1", "here")) {
+            List<String> others = keys.keys(name);
+            DistributedQueue<String> queue = DistributedQueue.of(keys, name);
+            queue.add("plain");
+            DistributedQueue.of(keys.withLease(digits), name).add("leased");
+
+            assertThat(queue.take().value()).isEqualTo("plain");
+            assertThat(queue.take().value()).isEqualTo("leased");
+            assertThat(queue.poll(Duration.ZERO)).isEmpty();
+            assertThat(DistributedQueue.of(keys, name + "/queue").poll(Duration.ZERO))
+                    .isEmpty();
+            assertThat(keys.keys(name)).isEqualTo(others);
+        }
+    }
+
+    @Test
     void waitingConsumersGetEachItemOnceAndInOrder() throws InterruptedException {
         Semaphore reads = new Semaphore(0);
         try (EtcdClient other = counting(reads)) {
@@ -117,13 +147,16 @@ abstract class WorkRecipesContract extends NamespaceContract {
         keys.put(name + "/1700000000000004711", "item");
         try (LossyProxy proxy = new LossyProxy(endpoint());
                 EtcdClient unlucky = Checks.client(proxy.endpoint())) {
-            proxy.dropResponseTo("/1700000000000004711", () -> keys.get(name + "/1700000000000004711").isEmpty());
+            proxy.dropResponseTo(
+                    "/1700000000000004711",
+                    () -> keys.get(name + "/1700000000000004711").isEmpty());
             DistributedQueue<String> queue = DistributedQueue.of(Keys.strings(unlucky), name);
 
             if (deduplicatesWrites()) {
                 assertThat(queue.take().value()).isEqualTo("item");
             } else {
-                assertThatThrownBy(queue::take).hasMessageContainingAll(name + "/1700000000000004711", "may have been removed");
+                assertThatThrownBy(queue::take)
+                        .hasMessageContainingAll(name + "/1700000000000004711", "may have been removed");
             }
             assertThat(proxy.hasDropped()).isTrue();
         }

@@ -8,7 +8,7 @@ from typing import NamedTuple
 
 ROOT = Path(__file__).resolve().parents[2]
 SOURCES = "src/test/java"
-KEYS = ("tests", "last", "c2", "repeats", "programs", "deep-programs", "short", "long")
+KEYS = ("tests", "c2", "repeats", "programs", "deep-programs", "short", "long", "progress")
 SUITES = ConfigParser(defaults={**dict.fromkeys(KEYS, ""), "java": "17"})
 SUITES.read(ROOT / ".ci/suites.ini", encoding="utf-8-sig")
 
@@ -29,7 +29,6 @@ class TestClass(NamedTuple):
 
 class Suite(NamedTuple):
     tests: list
-    last: list
     c2: list
     repeats: list
 
@@ -54,7 +53,7 @@ def suites():
     unassigned = list(classes)
     found, problems = {}, []
     for name in SUITES.sections():
-        suite = found[name] = Suite([], [], [], [])
+        suite = found[name] = Suite([], [], [])
         problems += [f"the suite {name} has the unknown key {key}" for key in SUITES[name] if key not in SUITES.defaults()]
         for key, members in suite._asdict().items():
             candidates = unassigned if key == "tests" else list(classes if key == "repeats" else suite.tests)

@@ -6,7 +6,7 @@ import subprocess
 import time
 from contextlib import suppress
 from pathlib import Path
-from typing import Callable, NamedTuple
+from typing import BinaryIO, Callable, NamedTuple
 
 CORES = len(os.sched_getaffinity(0))
 
@@ -24,6 +24,8 @@ class Job(NamedTuple):
     directory: Path
     variables: dict
     log: Path
+    # The lines of the log that begin with this text are printed while the job runs. Empty for none.
+    progress: str
     # Takes the exit status, or None if time ran out.
     finished: Callable
 
@@ -32,6 +34,15 @@ class Running(NamedTuple):
     job: Job
     process: subprocess.Popen
     started: float
+    output: BinaryIO
+
+    def print_progress(self):
+        if self.job.progress:
+            *lines, incomplete = self.output.read().split(b"\n")
+            self.output.seek(-len(incomplete), os.SEEK_CUR)
+            for line in lines:
+                if line.startswith(self.job.progress.encode()):
+                    print(line.decode(errors="replace"))
 
     def kill(self):
         """Also ends the processes that the job has left behind."""
@@ -62,25 +73,27 @@ def start(job, slot):
         process = subprocess.Popen(
             job.command(slot), cwd=job.directory, env=job.variables, stdin=subprocess.DEVNULL, stdout=log, stderr=log, start_new_session=True
         )
-    return Running(job, process, time.monotonic())
+    return Running(job, process, time.monotonic(), job.log.open("rb"))
 
 
-def run(jobs, start_within, finish_within):
-    """Runs the jobs in order. Starts none after the first number of seconds, and kills all after the second."""
+def run(jobs, finish_within):
+    """Runs the jobs in order. After the number of seconds, it kills those that are running and starts no more."""
     waiting, slots, idle, begun = list(jobs), {}, IdleCores(), time.monotonic()
     try:
-        while (elapsed := time.monotonic() - begun) < finish_within and (slots or waiting and elapsed < start_within):
+        while time.monotonic() - begun < finish_within and (slots or waiting):
             has_room = idle.take() >= IDLE_CORES_FOR_ANOTHER and len(slots) < MOST or len(slots) < FEWEST
-            if waiting and elapsed < start_within and has_room:
+            if waiting and has_room:
                 slot = min(set(range(MOST)) - set(slots))
                 slots[slot] = start(waiting.pop(0), slot)
             time.sleep(0.05)
             for slot, running in list(slots.items()):
                 status = running.process.poll()
+                running.print_progress()
                 if status is not None or time.monotonic() - running.started > JOB_LIMIT_SECONDS:
                     running.kill()
                 if status is not None:
                     del slots[slot]
+                    running.output.close()
                     running.job.finished(status)
     finally:
         for running in slots.values():

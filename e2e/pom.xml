@@ -24,6 +24,8 @@
     <maven.install.skip>true</maven.install.skip>
     <!-- Most tests here wait for servers more than they compute: two classes at a time, and three with -Pfull -->
     <kvorum.e2e.forks>2</kvorum.e2e.forks>
+    <!-- Whether the output of the *IT classes goes to files -->
+    <kvorum.e2e.redirect>true</kvorum.e2e.redirect>
   </properties>
 
   <dependencies>
@@ -392,6 +394,7 @@
           <argLine>${kvorum.test.jvm} ${kvorum.test.compiler} -XX:ActiveProcessorCount=8 "-Djava.io.tmpdir=${kvorum.e2e.tmpdir}"</argLine>
           <!-- Classes start in the same order on every machine. Methods keep JUnit's order -->
           <runOrder>alphabetical</runOrder>
+          <redirectTestOutputToFile>${kvorum.e2e.redirect}</redirectTestOutputToFile>
           <properties>
             <configurationParameters>
               ${kvorum.test.limits}
@@ -429,6 +432,19 @@
       <properties>
         <kvorum.tags.failures>failures</kvorum.tags.failures>
         <kvorum.failures.long>true</kvorum.failures.long>
+      </properties>
+    </profile>
+    <!-- A long stress run prints each seed's conditions and result as it goes -->
+    <profile>
+      <id>stress</id>
+      <activation>
+        <property>
+          <name>it.test</name>
+          <value>StressIT</value>
+        </property>
+      </activation>
+      <properties>
+        <kvorum.e2e.redirect>false</kvorum.e2e.redirect>
       </properties>
     </profile>
     <!-- The suites that hold for any parts; -Dkvorum.testing.storage, .wal and .consensus choose them -->

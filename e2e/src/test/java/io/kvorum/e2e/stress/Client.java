@@ -22,6 +22,8 @@ final class Client {
     final Connection connection;
     /** A slow watcher speeds up when this is cleared. */
     volatile boolean slow;
+    /** A watcher reads nothing while this is set. */
+    volatile boolean stalled;
 
     volatile @Nullable Watch watch;
 

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** Everything that a seed draws. A change to the draw changes all seeds, so choose the gate's seeds again afterwards. */
 record Conditions(
@@ -14,7 +15,8 @@ record Conditions(
         Installation.Configuration server,
         Data data,
         Map<ClientKind, Integer> clients,
-        List<Accident> accidents) {
+        List<Accident> accidents,
+        Set<Episode> episodes) {
     static final int MIB = 1 << 20;
 
     /** So many members have a small disk of {@code diskMib}, of which another program leaves {@code leftMib} free. */
@@ -85,12 +87,19 @@ record Conditions(
         boolean memory = limit == Limit.STATE_MEMORY && draw.percent(20);
         String storage = memory ? "memory" : draw.percent(12) ? "rocksdb" : "mapdb";
         var server = installation.configure(storage, flags);
-        return new Conditions(seed, limit, machine, settings, server, data, clients, accidents);
+        Set<Episode> episodes = Episode.of(limit, members, data);
+        return new Conditions(seed, limit, machine, settings, server, data, clients, accidents, episodes);
+    }
+
+    /** Whether {@code --auto-reclaim} can keep the store within its quota. */
+    boolean reclaimingSuffices() {
+        long liveBytes = (long) data.keys() * data.rowBytes();
+        return settings.autoReclaim() && !data.inserts() && liveBytes < (long) settings.quotaMib() * MIB;
     }
 
     @Override
     public String toString() {
-        return "seed %d presses on %s, with the accidents %s%n  %s%n  %s%n  %s%n  %s%n  Clients%s"
-                .formatted(seed, limit, accidents, machine, settings, server, data, clients);
+        return "seed %d presses on %s, with the accidents %s and the episodes %s%n  %s%n  %s%n  %s%n  %s%n  Clients%s"
+                .formatted(seed, limit, accidents, episodes, machine, settings, server, data, clients);
     }
 }

@@ -116,4 +116,8 @@ record Data(
     int rowBytes() {
         return 64 + padding + length;
     }
+
+    int writeBytes() {
+        return batch * rowBytes();
+    }
 }

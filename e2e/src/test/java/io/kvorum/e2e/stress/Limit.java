@@ -16,8 +16,8 @@ enum Limit {
 
     /** Consecutive seeds take turns, so that a short run tries every limit. */
     static Limit of(long seed) {
-        List<Limit> turns = List.of(
-                QUOTA, UPKEEP, CLIENT_MEMORY, DISK, UPKEEP, TIMEOUTS, QUOTA, UPKEEP, CLIENT_MEMORY, STATE_MEMORY);
+        List<Limit> turns =
+                List.of(QUOTA, UPKEEP, CLIENT_MEMORY, DISK, UPKEEP, TIMEOUTS, QUOTA, DISK, CLIENT_MEMORY, STATE_MEMORY);
         return turns.get(Math.floorMod(seed, turns.size()));
     }
 

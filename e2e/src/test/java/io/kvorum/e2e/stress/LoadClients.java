@@ -33,6 +33,7 @@ final class LoadClients {
         long newest = client.history.newest.get();
         long revision = client.connection.put(first, data.batch(), data::key, number -> data.value(number, serial), 0);
         client.history.written(first, serial, client.history.revision(revision, newest + 1));
+        client.run.writesAcknowledged.incrementAndGet();
         client.pause(client.run.writersPauseMillis);
     }
 

@@ -35,6 +35,9 @@ final class Members implements AutoCloseable {
     /** Below this, the manual allows a member to stall. */
     private static final long HEALTHY_FREE_BYTES = 40L * MIB;
 
+    /** More than any seed writes. */
+    static final int ROOMY_DISK_MIB = 2048;
+
     /** The user other than root. It may use the writers' keys. */
     static final String USER = "app";
 
@@ -132,7 +135,7 @@ final class Members implements AutoCloseable {
         for (SmallDisk disk : smallDisks.values()) {
             disk.makeRoom();
             if (metricsUrls.size() > 1 || disk.freeBytes() < HEALTHY_FREE_BYTES) {
-                disk.resize(2048);
+                disk.resize(ROOMY_DISK_MIB);
             }
         }
     }

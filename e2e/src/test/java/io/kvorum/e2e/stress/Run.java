@@ -8,6 +8,7 @@ import io.kvorum.testing.Await;
 import io.kvorum.testing.TestMember;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -46,7 +47,9 @@ final class Run implements AutoCloseable {
     final AtomicInteger serials = new AtomicInteger();
     final AtomicInteger modestRounds = new AtomicInteger();
     final AtomicLong putsSent = new AtomicLong();
+    final AtomicLong writesAcknowledged = new AtomicLong();
     final Set<Limit> reached = ConcurrentHashMap.newKeySet();
+    final Set<Episode> completed = EnumSet.noneOf(Episode.class);
     /** The lease that holds each lock or election. */
     final Map<String, Long> holders = new ConcurrentHashMap<>();
     /** How often the steps of each kind of client had each status. */
@@ -76,6 +79,7 @@ final class Run implements AutoCloseable {
         // Later, a limit may refuse it.
         modestLease = operator.insist(connection -> connection.grant(LONG_LEASE_SECONDS));
         prepare(Data.RESIDENT::key, 0, data.residents());
+        Episode.CATCH_UP.happen(this);
         for (int next = 0, count = 1; data.ballast() && count > 0; next += count) {
             Members.Metrics now = members.metrics(members.present().get(0));
             double missing = 0.96 * now.of("kvorum_state_memory_limit_bytes") - now.of("kvorum_state_memory_bytes");
@@ -89,7 +93,6 @@ final class Run implements AutoCloseable {
         clients.forEach(Client::stop);
         clients.forEach(client -> Await.until(TIMEOUT, () -> client.kind + " stops", () -> !client.thread.isAlive()));
         new FinalChecks(this, operator, conditions.settings(), data).perform(idle);
-        note("passed");
     }
 
     private void prepare(IntFunction<ByteString> key, int first, int count) {
@@ -118,7 +121,7 @@ final class Run implements AutoCloseable {
             members.smallDisks.values().forEach(SmallDisk::makeRoom);
             members.smallDisks.values().forEach(disk -> disk.occupy(disk.freeBytes() - 62L * MIB));
         }
-        observe(Duration.ofSeconds(45), () -> reached.contains(limit));
+        observe(Duration.ofSeconds(90), () -> reached.contains(limit));
         Duration stay = Duration.ofSeconds(7).dividedBy(conditions.accidents().size() + 1);
         endure(stay);
         for (Accident accident : conditions.accidents()) {
@@ -135,10 +138,11 @@ final class Run implements AutoCloseable {
 
     /** Lowers the load so far that watchers can catch up, and lets two slow ones speed up. */
     private void relax() {
-        note("the watchers must catch up");
-        members.makeRoom();
         writersPauseMillis = 25 * conditions.clients().getOrDefault(ClientKind.WRITER, 1);
         clients.stream().filter(client -> client.kind == ClientKind.READER).forEach(Client::stop);
+        Episode.DISK_RECOVERY.happen(this);
+        note("the watchers must catch up");
+        members.makeRoom();
         var slow = clients.stream().filter(client -> client.kind == ClientKind.SLOW_WATCHER);
         slow.limit(2).forEach(client -> client.slow = false);
         clients.forEach(client -> Watcher.requireProgress(client, true));
@@ -158,10 +162,20 @@ final class Run implements AutoCloseable {
             requireUnbroken();
             for (TestMember member : members.present()) {
                 Members.Metrics now = members.metrics(member);
-                Stream.of(Limit.values()).filter(limit -> limit.isShownBy(now)).forEach(reached::add);
+                Stream.of(Limit.values()).filter(limit -> isAt(limit, now)).forEach(reached::add);
                 RARE_PATHS.forEach((metric, path) -> paths.addAll(now.of(metric) > 0 ? Set.of(path) : Set.of()));
             }
         }
+    }
+
+    /** A store that is nearly full counts as having reached its quota only if no write is expected to be rejected. */
+    private boolean isAt(Limit limit, Members.Metrics now) {
+        return limit.isShownBy(now) && (limit != Limit.QUOTA || conditions.reclaimingSuffices() || ranOutOfSpace());
+    }
+
+    /** Whether a member has rejected a write for lack of space. */
+    boolean ranOutOfSpace() {
+        return outcomes.keySet().stream().anyMatch(outcome -> outcome.contains("database space exceeded"));
     }
 
     /** Fails if a member has exited or a client has failed. Only the thread that causes the accidents may ask. */

@@ -99,6 +99,9 @@ final class Watcher {
             for (int i = 0; i < pauses && client.slow && !client.isStopping(); i++) {
                 client.pause(100);
             }
+            while (client.stalled && !client.isStopping()) {
+                client.pause(10);
+            }
             if (client.kind == ClientKind.FITFUL_WATCHER && draw.percent(3)) {
                 client.pause(draw.percent(15) ? draw.longTail(50, 1_500) : 0);
                 var request = WatchRequest.newBuilder();

@@ -41,6 +41,7 @@ final class LocalClusterIT {
                 .directory(directory.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile());
+        builder.environment().putAll(PackagedServer.variables());
         builder.environment().put("CLIENT_PORTS", String.join(" ", ports));
         builder.environment()
                 .put(

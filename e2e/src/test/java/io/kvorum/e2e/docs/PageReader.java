@@ -142,6 +142,7 @@ final class PageReader implements AutoCloseable {
                 .variable("PATH", home().resolve("bin") + ":" + System.getenv("PATH"))
                 .variable("BASH_ENV", PRELUDE.toString())
                 .variable("SERVER", address)
+                .variable("KVORUM_JAVA_OPTS", PackagedServer.C1_ONLY)
                 .variable("ETCDCTL_API", "3")
                 .variable("ETCDCTL_COMMAND_TIMEOUT", "60s");
         if (!text.contains("--endpoints=")) {

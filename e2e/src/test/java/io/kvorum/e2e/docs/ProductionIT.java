@@ -46,6 +46,7 @@ final class ProductionIT {
                                 .resolveSibling("prelude.sh")
                                 .toAbsolutePath()
                                 .toString())
+                .variable("KVORUM_JAVA_OPTS", PackagedServer.C1_ONLY)
                 .variable("ETCDCTL_DIAL_TIMEOUT", "60s")
                 .variable("ETCDCTL_COMMAND_TIMEOUT", "60s")
                 .succeed(PORT.matcher(script)

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Adding, promoting and removing members. */
-@Tag("slow")
+@Tag("deep")
 final class RatisMembershipTest extends ClusterFixture {
     @Test
     void oneBecomesThreeAndGoesOnWithoutTheFirst() {

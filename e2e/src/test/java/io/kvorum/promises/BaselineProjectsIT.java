@@ -67,6 +67,7 @@ final class BaselineProjectsIT {
     /** Each project takes two runs of Maven, so the gate builds only these. */
     @ParameterizedTest
     @ValueSource(strings = {"consensus", "storage"})
+    @Tag("deep")
     void itsCompiledTestsPassAndItsSourcesCompile(String point) throws Exception {
         assertTestsPassAndSourcesCompile(point);
     }

@@ -13,10 +13,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three servers without data on disk: the database is killed, the leader is paused, a follower is cut off, another loses its directory. */
+@Tag("deep")
 final class JournalServersIT {
     @TempDir
     Path directory;

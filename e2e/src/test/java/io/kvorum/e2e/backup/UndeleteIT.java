@@ -29,6 +29,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -83,6 +84,7 @@ final class UndeleteIT {
     }
 
     @Test
+    @Tag("deep")
     void itWorksAgainstEtcd() throws IOException {
         try (RealEtcd etcd = RealEtcd.start(Programs.referenceEtcd(), directory, "--max-txn-ops=50");
                 EtcdClient client = EtcdClient.of(etcd.endpoint())) {

@@ -12,11 +12,13 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Compares the threads and CPU time of Kvorum's client and jetcd. {@code benchmarks/README.md} has the command for the long version. */
+@Tag("deep")
 final class ClientCostsIT {
     private static final int ROUNDS = Integer.getInteger("kvorum.client.rounds", 1);
     private static final int WARM_UP = Integer.getInteger("kvorum.client.warmup", 0);

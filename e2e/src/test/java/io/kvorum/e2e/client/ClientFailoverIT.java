@@ -30,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A client of three members, of which one after the other dies. */
 @Timeout(300)
+@Tag("deep")
 class ClientFailoverIT {
     private static final int WRITES = 200;
 

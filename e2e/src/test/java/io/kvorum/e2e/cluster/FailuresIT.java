@@ -167,6 +167,7 @@ public class FailuresIT {
     }
 
     @Test
+    @Tag("deep")
     void pauseOfTheLeaderForLongerThanTheElectionTimeout() {
         TestMember leader = cluster.leader();
         StatusResponse before = leader.awaitStatus();

@@ -39,6 +39,7 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -112,6 +113,7 @@ final class LockRetriesIT {
     }
 
     @Test
+    @Tag("deep")
     void r366_holdersNeverOverlapWhileCallsTimeOutAndTheLeaderIsKilled() {
         AtomicInteger holders = new AtomicInteger();
         AtomicInteger acquisitions = new AtomicInteger();

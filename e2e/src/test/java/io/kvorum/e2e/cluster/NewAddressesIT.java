@@ -40,6 +40,7 @@ final class NewAddressesIT {
     }
 
     @Test
+    @Tag("deep")
     void theWarningLeadsToAWorkingClusterWithTheOldAddresses() throws IOException {
         moveWithTheOldAddresses();
 

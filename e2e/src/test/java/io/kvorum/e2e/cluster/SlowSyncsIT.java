@@ -15,6 +15,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
@@ -54,6 +55,7 @@ public class SlowSyncsIT {
     }
 
     @Test
+    @Tag("deep")
     void aSlowLeaderHandsOverOnce() throws IOException {
         TestMember slow = cluster.leader();
         long term = slow.awaitStatus().getRaftTerm();

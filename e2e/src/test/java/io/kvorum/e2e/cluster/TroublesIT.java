@@ -117,6 +117,7 @@ final class TroublesIT {
 
     /** Nobody waits for it; but as long as it is, one more failure stops the cluster. So the leader tells it, too. */
     @Test
+    @Tag("deep")
     void aFollowerWhoseDiskStallsIsToldByItselfAndByItsLeader() throws IOException {
         TestMember leader = cluster.leader();
         TestMember follower = cluster.follower();

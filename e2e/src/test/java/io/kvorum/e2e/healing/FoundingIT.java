@@ -18,6 +18,7 @@ final class FoundingIT {
     private static final String SERVES = "serving client traffic";
 
     @Test
+    @Tag("deep")
     void aWipedFounderWaitsForSilentMembersThatJoinedLater(@TempDir Path directory) {
         try (Machines cluster = new Machines(directory, 3, "http")) {
             List<String> flags = List.of(cluster.initialCluster(1), cluster.joinAll());

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The queue's reaper runs while only some real servers have the queue. {@code ResponsibilityTest} covers all orders in simulated time. */
+@Tag("deep")
 final class QueueRolloutIT {
     @TempDir
     Path directory;

@@ -26,6 +26,7 @@ final class ReplacementIT {
     private static final int MEBIBYTE = 1 << 20;
 
     @Test
+    @Tag("deep")
     void truncatedAndOverwrittenFilesHeal(@TempDir Path directory) throws IOException {
         try (Machines cluster = new Machines(directory, 3, "https")) {
             List<String> flags = List.of(cluster.initialCluster(3), "--peer-auto-tls");

@@ -109,6 +109,7 @@ final class StorageImagesIT {
     }
 
     @Test
+    @Tag("deep")
     void aMemberWithAnotherStorageGetsRowsAtOnce() {
         try (TestCluster cluster = Clusters.start(directory, 1, flags("mapdb"))) {
             TestMember other = addLearner(cluster, "other", "rocksdb");

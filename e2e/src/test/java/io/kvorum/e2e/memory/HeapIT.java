@@ -19,6 +19,7 @@ import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -41,6 +42,7 @@ final class HeapIT {
     Path directory;
 
     @Test
+    @Tag("deep")
     void whatWritesLeaveInTheOldGenerationIsCollectedLongBeforeTheHeapIsFull() throws Exception {
         Path collections = directory.resolve("collections.log");
         try (ServerProcess server = start(1, collections);

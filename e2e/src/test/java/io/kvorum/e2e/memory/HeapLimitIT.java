@@ -39,6 +39,7 @@ final class HeapLimitIT {
     Path directory;
 
     @Test
+    @Tag("deep")
     void writesOfLongKeysAreRejectedUntilKeysAreDeleted() {
         assertRejectedUntilKeysAreDeleted(1000);
     }

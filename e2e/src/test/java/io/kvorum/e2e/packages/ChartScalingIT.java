@@ -23,6 +23,7 @@ final class ChartScalingIT {
     Path directory;
 
     @Test
+    @Tag("deep")
     void aClusterGrowsShrinksAndGrowsAgainOnItsOldVolumes() throws IOException {
         try (ChartRelease release = new ChartRelease(directory)) {
             Files.writeString(release.resources.secret("join", "secret"), "0123456789abcdef");

@@ -10,6 +10,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -56,6 +57,7 @@ final class ImageDataIT {
     }
 
     @Test
+    @Tag("deep")
     void anEmptySettingInTheFileMeansEtcdsVolume() throws IOException {
         Path volume = useSampleFile();
         container.run().awaitServing().exec("etcdctl", "put", "kept", "yes");
@@ -72,6 +74,7 @@ final class ImageDataIT {
 
     /** {@code docker exec} starts in the image's working directory, which is an anonymous volume here. */
     @Test
+    @Tag("deep")
     void aBackupOutsideTheUsersVolumeGetsAWarning() throws IOException {
         container.anonymousVolume().volume(ETCD);
         container.run().awaitServing();
@@ -83,6 +86,7 @@ final class ImageDataIT {
     }
 
     @Test
+    @Tag("deep")
     void aRestoreBesideTheMembersDataSaysHowToStartOnIt() throws IOException {
         container.run().awaitServing().exec("etcdctl", "put", "state", "saved");
         container.exec("etcdctl", "snapshot", "save", "backup.db");
@@ -145,6 +149,7 @@ final class ImageDataIT {
     }
 
     @Test
+    @Tag("deep")
     void aMemberWithoutAVolumeWarns() throws IOException {
         container.anonymousVolume().run().awaitServing();
 

@@ -7,10 +7,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Builds {@code src/it/custom-server} as somebody else would. */
+@Tag("deep")
 final class CustomServerIT {
     private static final Path PROJECT = Path.of("src/it/custom-server");
 

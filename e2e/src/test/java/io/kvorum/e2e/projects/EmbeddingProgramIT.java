@@ -46,6 +46,7 @@ final class EmbeddingProgramIT {
     }
 
     @Test
+    @Tag("deep")
     void itServesAsSoonAsItsPomSaysWhatTheStartAdvised() throws Exception {
         fillIn("dependency", Page.of("docs/embedding.md").blocks("xml").get(1).code());
         String refusal = buildAndRun(1);

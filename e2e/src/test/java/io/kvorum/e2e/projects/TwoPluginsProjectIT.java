@@ -70,6 +70,7 @@ final class TwoPluginsProjectIT {
     }
 
     @Test
+    @Tag("deep")
     void bothServeInOneServer() throws Exception {
         buildServer(0, "work-queue", dependency("com.example", "work-queue"));
         Path project = directory.resolve("my-server");

@@ -88,6 +88,7 @@ final class LargeRevisionsIT {
     }
 
     @Test
+    @Tag("deep")
     void previousValuesThatExceedTheHeapArriveInFragmentsOrCancelTheWatcher() {
         int keys = 25_000;
         run(512, (server, client) -> {

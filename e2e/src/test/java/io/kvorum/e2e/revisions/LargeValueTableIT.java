@@ -43,6 +43,7 @@ final class LargeValueTableIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"mapdb", "memory"})
+    @Tag("deep")
     void typicalOperationsRespondOrAreRefused(String storage) {
         run(storage, Operation::inShortForm);
     }

@@ -15,10 +15,12 @@ import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A program that runs a durable member within itself and is started like any other: {@code java -cp}, and no flag. */
+@Tag("deep")
 final class EmbeddedWithoutFlagsIT {
     @TempDir
     private Path directory;

@@ -10,7 +10,6 @@ import io.kvorum.e2e.transports.JetcdIT;
 import io.kvorum.e2e.transports.TlsIT;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 
 /** Clients, TLS and faults with the shared thread layout, and without native networking. */
 @Variant({"kvorum.testing.machine=small", "kvorum.failures.long=false"})
@@ -27,16 +26,12 @@ final class SmallMachineIT {
     final class Tls extends TlsIT {}
 
     @Nested
+    @Tag("deep")
     final class Kill extends KillIT {}
 
     @Nested
-    final class FullDisk extends FullDiskClusterIT {
-        /** The inherited tests are all in the deep tier. */
-        @Test
-        void aFollowerWithoutRoomForItsDataWaits() {
-            aMemberWithoutRoomForItsDataWaits(false);
-        }
-    }
+    @Tag("deep")
+    final class FullDisk extends FullDiskClusterIT {}
 
     @Nested
     @Tag("deep")

@@ -76,6 +76,7 @@ final class WarmUpIT {
 
     /** The rate limit makes the snapshot take longer than the warm-up would. */
     @Test
+    @Tag("deep")
     void aMemberThatTookLongToCatchUpServesBeforeItWarmsUp() {
         try (TestCluster cluster = Clusters.start(
                 directory,

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
 /** {@code --auto-reclaim} on three members with the default plug-ins, and what it tells the operator. */
-@Tag("slow")
+@Tag("deep")
 final class EmbeddedReclaimTest {
     private static final List<String> NAMES = List.of("a", "b", "c");
 

@@ -93,6 +93,7 @@ final class ExhaustionIT {
     /** MapDB only: RocksDB starts compactions of its own, which can use up the remaining space. */
     @ParameterizedTest
     @ValueSource(ints = {1_000, 50_000})
+    @Tag("deep")
     void deletingAndCompactingWorkOnANearlyFullDisk(int valueBytes) throws Exception {
         int keys = (40 << 20) / valueBytes / 100 * 100;
         try (SmallDisk disk = SmallDisk.mount(directory.resolve("disk"), 400);

@@ -49,6 +49,7 @@ final class IndexCheckpointIT {
     }
 
     @Test
+    @Tag("deep")
     void aKilledMemberWithManyKeysStartsFromAFullAndADifferentialCheckpoint() {
         try (ServerProcess server = ServerProcess.in(directory, OFTEN).start()) {
             writeAroundACheckpoint(server);

@@ -136,6 +136,7 @@ final class PluginReportIT {
     }
 
     @Test
+    @Tag("deep")
     void aBackupOfEtcdIsReplayedOnEtcdAndOnKvorum() throws Exception {
         Path etcd = Programs.referenceEtcd();
         Path backup = directory.resolve("backup.db");

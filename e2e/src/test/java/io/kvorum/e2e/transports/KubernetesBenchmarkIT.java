@@ -6,10 +6,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.kvorum.e2e.fixtures.BenchmarkTool;
 import io.kvorum.e2e.fixtures.PackagedServer;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A small run of {@code benchmarks/kubernetes} on the packaged server with its default storage. */
+@Tag("deep")
 final class KubernetesBenchmarkIT {
     @Test
     void theToolStartsMeasuresAndRestartsAServer(@TempDir Path directory) throws Exception {

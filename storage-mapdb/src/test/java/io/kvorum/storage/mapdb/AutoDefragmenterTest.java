@@ -90,6 +90,7 @@ final class AutoDefragmenterTest {
     }
 
     @Test
+    @Tag("deep")
     void theSizeLevelsOffForATenthMoreWrites() {
         long withoutRebuilds;
         try (SimulatedStore store = new SimulatedStore(files, directory.resolve("disabled"), DISABLED)) {

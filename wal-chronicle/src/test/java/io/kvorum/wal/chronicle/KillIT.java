@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -41,6 +42,7 @@ final class KillIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"xfs", "overlay-on-xfs"})
+    @Tag("deep")
     void wal2_whatWasSyncedSurvivesKillsWhereMappedWritesAreGuarded(String fileSystem) throws Exception {
         try (LoopDisk disk = LoopDisk.mount(temporary, fileSystem, "")) {
             int rounds = Integer.getInteger("kvorum.kill.rounds", 5);

@@ -46,7 +46,6 @@ final class ProductionIT {
                                 .resolveSibling("prelude.sh")
                                 .toAbsolutePath()
                                 .toString())
-                .variable("KVORUM_JAVA_OPTS", PackagedServer.C1_ONLY)
                 .variable("ETCDCTL_DIAL_TIMEOUT", "60s")
                 .variable("ETCDCTL_COMMAND_TIMEOUT", "60s")
                 .succeed(PORT.matcher(script)

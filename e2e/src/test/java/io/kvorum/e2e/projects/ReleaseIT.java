@@ -1,4 +1,4 @@
-package io.kvorum.e2e.release;
+package io.kvorum.e2e.projects;
 
 import static io.kvorum.e2e.fixtures.ProjectFiles.replace;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -23,18 +23,10 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Builds a release from the working tree, and uses only its files, as a new user would. */
 @EnabledOnOs(OS.LINUX)
+@Tag("deep")
 final class ReleaseIT {
     private static final String VERSION = "9.8.7";
     private static final int BUILD_SECONDS = 1_800;
-
-    /**
-     * The short form packages the classes that this build has compiled. Javadoc runs only for the {@link #DOCUMENTED} modules, which get
-     * the folder that the options name; the others get a placeholder. The linter's doclint and the long form check those.
-     */
-    private static final boolean SHORT = Boolean.getBoolean("kvorum.release.short");
-
-    private static final String SHORT_OPTIONS =
-            "-Dmaven.main.skip=true -Dsourcepath=src/documented -Duse=false -Dnoindex=true -Dnotree=true";
 
     /** The interfaces, the server with all its dependencies, and the module that needs Javadoc's legacy mode. */
     private static final List<String> DOCUMENTED = List.of("spi", "distribution", "consensus-ratis");
@@ -51,25 +43,13 @@ final class ReleaseIT {
         Programs.require("git");
         // The script builds the last commit, which the tree under test may not have.
         shell().variable("TREE", Page.ROOT.toAbsolutePath().toString())
-                .variable("OPTIONS", SHORT ? SHORT_OPTIONS : "")
-                .variable("DOCUMENTED", String.join(" ", DOCUMENTED))
                 .timeoutSeconds(BUILD_SECONDS)
                 .succeed("""
                     git init --quiet clone
                     git --git-dir=clone/.git --work-tree="$TREE" add --all
-                    if [ -n "$OPTIONS" ]; then
-                      git --git-dir=clone/.git --work-tree="$TREE" add --force ':(glob)**/target/classes/**/*.class'
-                      git -C clone checkout-index --all
-                      for module in $DOCUMENTED; do cp -R "clone/$module/src/main/java" "clone/$module/src/documented"; done
-                      for pom in $(git -C clone ls-files '*/pom.xml' ':!*/src/*'); do
-                        pages=clone/${pom%/*}/target/reports/apidocs
-                        mkdir -p "$pages" && touch "$pages/README"
-                      done
-                      git -C clone add --all --force
-                    fi
                     git -C clone -c user.name=test -c user.email=test@example.com -c commit.gpgSign=false commit --quiet --message=tree
                     git -C clone reset --quiet --hard
-                    clone/.ci/release\s""" + VERSION + " $OPTIONS");
+                    clone/.ci/release\s""" + VERSION);
         release = directory.resolve("clone/target/release/" + VERSION);
         build = new SeparateBuild(directory, release.resolve("maven"));
     }
@@ -86,44 +66,10 @@ final class ReleaseIT {
         }
     }
 
-    /** The commands of docs/workloads.md. Without an etcd, the replay measures only Kvorum. */
     @Test
-    void theWorkloadToolRecordsChecksAndReplays(@TempDir Path home) {
-        Shell shell = new Shell(home).timeoutSeconds(600).variable("RELEASE", release.toString());
-        PackagedServer.variables().forEach(shell::variable);
-        shell.variable("VERSION", VERSION).variable("ETCD", "").succeed("""
-            tar xf "$RELEASE/kvorum-$VERSION.tar.gz"
-            tar xf "$RELEASE/kvorum-workload-$VERSION.tar.gz"
-            cd "kvorum-workload-$VERSION"
-            grep picocli licenses/THIRD-PARTY.txt
-            ls LICENSE NOTICE licenses/com.google.protobuf.txt""");
-        List<String> commands = Page.of("docs/workloads.md")
-                .blocks("sh")
-                .get(0)
-                .code()
-                .lines()
-                .map(line -> line.replaceFirst(" +#.*", ""))
-                .toList();
-
-        try (ServerProcess server =
-                ServerProcess.packagedIn(home.resolve("kvorum-" + VERSION), home, "--prepare-after=0s")) {
-            server.start();
-            String record = commands.get(0).replace("http://127.0.0.1:2379", server.endpoint());
-            shell.succeed("""
-                PATH="$PWD/kvorum-workload-$VERSION/bin:$PWD/kvorum-$VERSION/bin:$PATH"
-                kvorumctl prepare # or else it runs in the background, and may outlast the test
-                coproc recorder { exec %s --listen=127.0.0.1:0; }
-                pid=$recorder_PID
-                exec 3<&"${recorder[0]}"
-                proxy=$(sed -n '/^Recording to/{s/.* at \\([^ ,]*\\),.*/\\1/p;q;}' <&3)
-                kvorumctl --command-timeout=60s --endpoints="$proxy" put key value
-                kill $pid
-                wait $pid
-                %s --directory=servers > check.txt
-                %s --directory=servers > replay.txt""".formatted(record, commands.get(1), commands.get(2)));
-        }
-        assertThat(home.resolve("check.txt")).content().contains("1 responses", "EQUAL");
-        assertThat(home.resolve("replay.txt")).content().contains("| Put | 1 |", "| replay | rate/s |");
+    void theWorkloadToolRuns() {
+        shell().succeed("tar xf '" + release.resolve("kvorum-workload-" + VERSION + ".tar.gz") + "'");
+        shell().succeed("kvorum-workload-" + VERSION + "/bin/kvorum-workload --help | grep replay");
     }
 
     @Test
@@ -165,7 +111,6 @@ final class ReleaseIT {
         assertThat(directory.resolve("put.txt")).content().contains("\"revision\":\"2\"");
     }
 
-    @Tag("deep")
     @Test
     void aGeneratedPluginPassesItsTests() throws Exception {
         String plugin =

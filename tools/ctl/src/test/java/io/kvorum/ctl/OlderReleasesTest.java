@@ -52,17 +52,16 @@ final class OlderReleasesTest {
                 .contains("etcdctl " + command);
     }
 
-    /** A group prints its usage when it does not know the command (T4). */
+    /** Unlike etcdctl (T4), which prints the usage and exits with 0, so that a script takes the file as checked or restored. */
     @ParameterizedTest
     @ValueSource(strings = {"snapshot status backup.db", "snapshot restore backup.db"})
     void t328_snapshotFilesAreReadByAnotherProgram(String command) {
         assertThat(etcdctl(command))
-                .returns(0, Result::status)
-                .returns("", Result::error)
-                .extracting(Result::out)
+                .returns(1, Result::status)
+                .returns("", Result::out)
+                .extracting(Result::error)
                 .asString()
-                .contains("etcdctl snapshot [command]", "save")
-                .doesNotContain("restore");
+                .contains("Use 'etcdutl " + command.replace(" backup.db", "'"));
     }
 
     @Test

@@ -166,8 +166,8 @@ final class CallerEnvironmentIT {
 
     @Test
     void t111_anUnfinishedTransactionIsExplained() throws IOException {
-        assertThat(run("printf '\\nput unfinished 1\\n\\n' | kvorumctl txn; echo $?; kvorumctl get unfinished"))
-                .startsWith("Error: EOF: the input ended in the failure requests")
+        assertThat(run("printf '\\nput unfinished 1\\n' | kvorumctl txn; echo $?; kvorumctl get unfinished"))
+                .startsWith("Error: EOF: the input ended in the success requests")
                 .contains("blank line")
                 .endsWith("\n3\n");
     }

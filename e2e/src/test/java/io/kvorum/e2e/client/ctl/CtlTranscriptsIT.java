@@ -168,6 +168,7 @@ final class CtlTranscriptsIT {
         return TranscriptReader.read("v3.7/" + transcript).stream()
                 .filter(selection)
                 .map(Step::withLongerLife)
+                .flatMap(KnownDifferences::withRecordedEffect)
                 .toList();
     }
 

@@ -1,11 +1,15 @@
 package io.kvorum.e2e.client.ctl;
 
+import io.kvorum.e2e.fixtures.transcript.Step;
+import io.kvorum.e2e.fixtures.transcript.Step.Run;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Steps of a recording that leave something else here, with the reason: {@code 01-kv 123,150 why}. One that begins with "sometimes" may
@@ -40,6 +44,15 @@ final class KnownDifferences {
             }
         }
         return known;
+    }
+
+    /** Follows a recorded put that is refused here with the put that etcdctl made of it, so that later steps see the recorded data. */
+    static Stream<Step> withRecordedEffect(Step step) {
+        return step instanceof Run run
+                        && List.of("etcdctl put a b c", "etcdctl put kk vv extra")
+                                .contains(run.command())
+                ? Stream.of(step, new Run(run.line(), run.command().replaceFirst(" \\S+$", ""), "", run.output()))
+                : Stream.of(step);
     }
 
     /** Fails for a difference that is not known, and for a known one that is gone. */

@@ -143,6 +143,7 @@ final class OtherReleasesIT {
     private static List<Step> steps(String transcript) {
         List<Step> steps = TranscriptReader.read(transcript).stream()
                 .map(Step::withLongerLife)
+                .flatMap(KnownDifferences::withRecordedEffect)
                 .toList();
         int end = steps.size();
         if (transcript.endsWith("-lock") || transcript.endsWith("-elect")) {

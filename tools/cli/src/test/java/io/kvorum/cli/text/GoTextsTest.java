@@ -91,7 +91,7 @@ final class GoTextsTest {
     void t114_wordsAreSplitAtBlanksOutsideOfQuotes() {
         assertThat(Words.split("put  key \"a\\nb c\" 'd \\n'")).containsExactly("put", "key", "a\nb c", "d \\n");
         assertThat(Words.split("put x'y z")).containsExactly("put", "x'y", "z");
-        assertThat(Words.split("\"open x")).containsExactly("open", "x");
+        assertThatThrownBy(() -> Words.split("\"open x")).hasMessage("unterminated quote at column 1");
         assertThat(Words.split("  ")).isEmpty();
     }
 

@@ -5,13 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.kvorum.server.Kvorum;
 import io.kvorum.testing.Await;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,8 +37,11 @@ final class LockCommandIT {
             "PATH",
             System.getenv().getOrDefault("PATH", ""));
 
+    private final List<Process> processes = new ArrayList<>();
+
     @AfterEach
     void stop() {
+        processes.forEach(Process::destroyForcibly);
         server.close();
     }
 
@@ -104,6 +110,71 @@ final class LockCommandIT {
             assertThat(holder.status(LIMIT_SECONDS)).isZero();
             assertThat(queue()).isEmpty();
         }
+    }
+
+    /** The worker has lost its parent and ignores SIGTERM. */
+    @Test
+    void theProgramEndsIfOnlyTheToolIsKilled() throws Exception {
+        Process tool =
+                startTool("( (trap '' TERM; " + UNTIL_DELETED + ") & ); while [ -e etcdctl ]; do sleep 0.1; done");
+
+        tool.toHandle().destroyForcibly();
+
+        assertThat(completeOutput()).contains("the command was terminated");
+    }
+
+    @Test
+    void theProgramEndsWhileTheToolIsPaused() throws Exception {
+        Process tool = startTool("trap 'exit 0' TERM; " + UNTIL_DELETED);
+
+        signal("STOP", tool);
+        // A child that has exited stays in the process table, without a command, until the tool resumes.
+        Await.until(
+                () -> "the program's end",
+                () -> tool.children().allMatch(child -> child.info().command().isEmpty()));
+        signal("CONT", tool);
+
+        assertThat(completeOutput()).contains("lost the lock");
+        assertThat(tool.waitFor()).isOne();
+    }
+
+    /** A terminal or a service manager signals all processes, and may kill the tool later. */
+    @Test
+    void aSignalToAllProcessesDoesNotEndTheProtection() throws Exception {
+        Process tool = startTool("trap '' TERM; " + UNTIL_DELETED);
+
+        tool.children().forEach(ProcessHandle::destroy);
+        tool.toHandle().destroyForcibly();
+
+        assertThat(completeOutput()).contains("the command was terminated");
+    }
+
+    /** Runs the tool as a process, and waits for its program. {@code cat} ends when no process has the output open any more. */
+    private Process startTool(String script) throws IOException {
+        ProcessOfItsOwn.install(directory);
+        ProcessBuilder builder = new ProcessBuilder("./etcdctl", "lock", "--ttl=10", "job", "--", "sh", "-c", script)
+                .directory(directory.toFile())
+                .redirectErrorStream(true);
+        builder.environment().putAll(environment);
+        processes.addAll(ProcessBuilder.startPipeline(List.of(builder, new ProcessBuilder("cat"))));
+        Await.until(() -> "the program", () -> Files.exists(directory.resolve("running")));
+        return processes.get(0);
+    }
+
+    /** Waits until the tool, its program and all their descendants have exited. */
+    private String completeOutput() throws Exception {
+        Process cat = processes.get(1);
+        assertThat(cat.waitFor(LIMIT_SECONDS, TimeUnit.SECONDS))
+                .as("all processes have exited")
+                .isTrue();
+        return new String(cat.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    }
+
+    private static void signal(String name, Process process) throws Exception {
+        assertThat(new ProcessBuilder("sh", "-c", "kill -" + name + " " + process.pid())
+                        .start()
+                        .waitFor())
+                .isZero();
     }
 
     private RunningCommand lock(String script) {

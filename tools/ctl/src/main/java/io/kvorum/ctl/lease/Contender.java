@@ -77,6 +77,11 @@ final class Contender implements AutoCloseable {
         }
     }
 
+    /** The time until the lease's local deadline; zero once the lease is lost. */
+    Duration remaining() {
+        return lease.remaining();
+    }
+
     /** Prints the owner's key, and returns when the ownership is lost. A signal releases it and ends the command. */
     void hold(Ownership ownership) {
         // Register the handler first: a script may send a signal as soon as it has read the printed key.

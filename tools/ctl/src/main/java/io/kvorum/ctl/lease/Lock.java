@@ -13,6 +13,7 @@ import io.kvorum.client.recipe.Ownership;
 import io.kvorum.ctl.server.ServerFailure;
 import io.kvorum.ctl.session.Session;
 import io.kvorum.ctl.session.StartedProgram;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +22,8 @@ import java.util.concurrent.CompletableFuture;
 /** Holds a lock until the command, or a program that it runs, ends (T180–T187). */
 public final class Lock implements Action {
     private static final long FALLBACK_TTL_SECONDS = 60;
+    private static final String EXPIRED = "mutex: session is expired";
+    private static final String KEY_VARIABLE = "ETCD_LOCK_KEY";
 
     public static Command command() {
         return new Command("lock", "<lockname> [exec-command arg1 arg2 ...]", "Acquires a distributed lock")
@@ -28,7 +31,7 @@ public final class Lock implements Action {
                         "Waits for a lock, prints its key, and holds it until interrupted. With a command, holds the lock while"
                                 + "\nthe command runs. For the command, ETCD_LOCK_KEY is set to the key and ETCD_LOCK_REV to a revision that"
                                 + "\nincreases with each holder. If the lock is lost, the command and its descendants get SIGTERM, then SIGKILL"
-                                + "\nafter a twentieth of the TTL, and the exit status is 1. If this program is paused, that happens when it resumes.")
+                                + "\nafter a twentieth of the TTL, and the exit status is 1. A watchdog process does the same by the lease's\ndeadline if this program is killed or paused.")
                 .with(Flag.number(
                                 "ttl",
                                 "TTL of the lock's lease in seconds; a crashed holder loses the lock after this time")
@@ -49,12 +52,14 @@ public final class Lock implements Action {
                 Ownership held = self.acquire(
                         (client, lease) ->
                                 DistributedLock.of(client, name).withTtl(ttl).lock(lease),
-                        "mutex: session is expired");
+                        EXPIRED);
                 if (program.isEmpty()) {
                     self.hold(held);
                     throw new Failure(Failure.ERROR, "session expired");
                 }
-                run(program, held, ttl, invocation);
+                try (GuardedJob job = guard(self, held, ttl)) {
+                    run(program, held, job, invocation);
+                }
             } catch (EtcdException failure) {
                 throw session.server().failure(failure);
             }
@@ -63,20 +68,34 @@ public final class Lock implements Action {
         }
     }
 
-    private static void run(List<String> program, Ownership held, Duration ttl, Invocation invocation) {
+    private static GuardedJob guard(Contender self, Ownership held, Duration ttl) {
+        try {
+            // The grace period is half of the safety margin between the lease's local deadline and its expiry.
+            return GuardedJob.prepare(self::remaining, ttl.dividedBy(20), KEY_VARIABLE + "=" + held.key());
+        } catch (IOException failure) {
+            held.close();
+            throw new Failure(
+                    Failure.ERROR,
+                    "the command was not run, because its watchdog, a second Java process, cannot start: "
+                            + failure.getMessage());
+        }
+    }
+
+    private static void run(List<String> program, Ownership held, GuardedJob job, Invocation invocation) {
         long revision = held.acquisition().getHeader().getRevision();
-        Map<String, String> variables = Map.of("ETCD_LOCK_KEY", held.key(), "ETCD_LOCK_REV", Long.toString(revision));
+        Map<String, String> variables = Map.of(KEY_VARIABLE, held.key(), "ETCD_LOCK_REV", Long.toString(revision));
         // A signal does not terminate the child process, so the lock is held until the child exits.
         CompletableFuture<Integer> status = new CompletableFuture<>();
         invocation.process().onInterrupt(status::join);
-        // Half of the safety margin between the lease's local deadline and its expiry.
-        ProcessTree job = new ProcessTree(ttl.dividedBy(20));
         try {
+            if (!held.isHeld()) {
+                throw new Failure(Failure.ERROR, EXPIRED);
+            }
             StartedProgram ended = StartedProgram.run(program, variables, invocation, process -> {
-                job.add(process);
+                job.started(process);
                 var unused = held.lost().thenRun(job::terminate);
             });
-            if (!held.isHeld()) {
+            if (!held.isHeld() || !job.finish()) {
                 job.terminate();
                 // Printed here, because the process exits as soon as a waiting signal handler has the status.
                 invocation

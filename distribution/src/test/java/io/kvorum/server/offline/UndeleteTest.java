@@ -132,6 +132,35 @@ final class UndeleteTest {
     }
 
     @Test
+    void aDeletionAfterACompactionNeedsARevisionBecauseEarlierOnesAreUnknown() {
+        start();
+        ctl("put /p/a 1", "put /p/b 2", "del /p/a", "compact 4", "del /p/b");
+
+        assertThat(undelete("/p --yes"))
+                .contains("deletions up to the compaction at revision 4 are unknown", "--revision=4 ")
+                .endsWith("exit 1");
+        assertThat(undelete("/p --dry-run"))
+                .contains("are unknown", "+ \"/p/b\"")
+                .endsWith("exit 0");
+        assertThat(keys()).isEmpty();
+        assertThat(undelete("/p --yes --revision=4")).endsWith("Restored 1 key\nexit 0");
+    }
+
+    @Test
+    void anArchiveThatEndsBeforeTheCompactionLeavesDeletionsUnknown() {
+        startWithArchive();
+        ctl("put /p/a 1", "put /p/b 2");
+        awaitArchive(3);
+        start(); // The same cluster ID and history, but no archive
+        ctl("put /p/a 1", "put /p/b 2", "del /p/a", "compact 4", "del /p/b");
+
+        assertThat(undelete("/p --yes --archive=archive"))
+                .contains("after the archive's end at revision 3", "are unknown")
+                .endsWith("exit 1");
+        assertThat(undelete("/p --yes --archive=archive --accept-incomplete")).endsWith("Restored 1 key\nexit 0");
+    }
+
+    @Test
     void nothingIsWrittenWithoutConfirmation() {
         start();
         ctl("put /p/a 1", "del /p/a");

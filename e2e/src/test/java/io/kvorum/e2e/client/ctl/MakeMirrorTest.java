@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.kvorum.e2e.fixtures.CtlResult;
 import io.kvorum.server.Kvorum;
 import io.kvorum.testing.Await;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -93,9 +94,40 @@ final class MakeMirrorTest {
     }
 
     @Test
-    void etcdctlKeepsThem() {
-        awaitCopy(CompletableFuture.supplyAsync(
-                () -> CtlResult.runAsEtcdctl(endpoint, arguments("--dest-prefix=to/")), threads));
+    void etcdctlKeepsKeysThatTheSourceNeverHad() {
+        awaitCopy(mirrorAsEtcdctl());
         assertThat(destination()).isEqualTo("to/a old to/b new to/c old to/d new to/e old to0 old");
+    }
+
+    @Test
+    void etcdctlFailsOnKeysThatTheHistoryShowsAsDeleted() {
+        for (String key : List.of("from/c", "from/b", "from/never-copied")) {
+            server.client().put(key, "deleted");
+            CtlResult.run(endpoint, "del", key);
+        }
+        server.client().put("from/b", "again");
+
+        CompletableFuture<CtlResult> mirror = mirrorAsEtcdctl();
+        awaitCopy(mirror);
+
+        assertThat(destination()).isEqualTo("to/a old to/b old to/c old to/e old to0 old");
+        assertThat(mirror.join().status()).isOne();
+        assertThat(mirror.join().error()).contains("deleted at the source (1, the first is \"to/c\")");
+    }
+
+    @Test
+    void etcdctlCopiesIfACompactionHasRemovedTheProof() {
+        server.client().put("from/c", "deleted");
+        CtlResult.run(endpoint, "del", "from/c");
+        CtlResult.run(endpoint, "compaction", Long.toString(server.client().put("other", "new")));
+
+        awaitCopy(mirrorAsEtcdctl());
+
+        assertThat(destination()).contains("to/c old to/d new");
+    }
+
+    private CompletableFuture<CtlResult> mirrorAsEtcdctl() {
+        return CompletableFuture.supplyAsync(
+                () -> CtlResult.runAsEtcdctl(endpoint, arguments("--dest-prefix=to/")), threads);
     }
 }

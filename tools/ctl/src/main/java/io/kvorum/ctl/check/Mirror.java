@@ -54,7 +54,7 @@ final class Mirror {
                 line.isOn("no-dest-prefix") ? ByteString.EMPTY : other.isEmpty() ? prefix : Text.message(other);
         this.revision = line.number("rev") - 1;
         this.maxTxnOps = Math.max(1, line.number("max-txn-ops"));
-        this.extraKeys = invocation.isExact() ? "keep" : line.text(ExtraKeys.FLAG);
+        this.extraKeys = invocation.isExact() ? "fail" : line.text(ExtraKeys.FLAG);
         Failure.require(
                 List.of("fail", "delete", "keep").contains(extraKeys), "--extra-keys must be fail, delete or keep");
         Failure.require(
@@ -110,9 +110,10 @@ final class Mirror {
 
     /** Copies all keys at one revision, and returns that revision. */
     private long copy() {
-        long compared = extraKeys.equals("keep")
-                ? 0
-                : new ExtraKeys(from, prefix, to, newPrefix).resolve(extraKeys.equals("delete"));
+        ExtraKeys extra = new ExtraKeys(from, prefix, to, newPrefix);
+        long compared = invocation.isExact()
+                ? extra.refuseDeleted(invocation.error())
+                : extraKeys.equals("keep") ? 0 : extra.resolve(extraKeys.equals("delete"));
         KeyPages source = new KeyPages(from, new KeyPrefix(prefix).range().setRevision(compared));
         try (Progress progress = new Progress(invocation)) {
             for (KeyValue row = source.next(); row != null; row = source.next()) {

@@ -6,19 +6,14 @@ import com.google.protobuf.WireFormat;
 import io.kvorum.api.etcdserverpb.RangeRequest;
 import io.kvorum.api.etcdserverpb.RangeResponse;
 import io.kvorum.api.etcdserverpb.ResponseHeader;
-import io.kvorum.api.etcdserverpb.WatchCreateRequest.FilterType;
-import io.kvorum.api.etcdserverpb.WatchResponse;
-import io.kvorum.api.mvccpb.Event;
 import io.kvorum.api.mvccpb.KeyValue;
 import io.kvorum.cli.extract.Deletions;
-import io.kvorum.client.Watcher;
-import io.kvorum.client.error.CompactedException;
-import io.kvorum.client.error.EtcdException;
 import io.kvorum.client.keys.KeyPrefix;
+import io.kvorum.ctl.session.DeletionHistory;
 import io.kvorum.ctl.session.Session;
 import java.io.IOException;
 import java.io.InputStream;
-import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -26,12 +21,6 @@ import java.util.function.Consumer;
 record ClusterKeys(Session session, KeyPrefix prefix) {
     private static final String RANGE = "etcdserverpb.KV/Range";
     private static final int PAGE_KEYS = 1_000;
-
-    /** A member ignores a progress request while the watch is catching up, so the request is repeated. */
-    private static final Duration PROGRESS_INTERVAL = Duration.ofMillis(250);
-
-    /** @param compactRevision deletions up to this revision were not searched; 0 if the history is complete */
-    record History(Deletions deletions, long compactRevision) {}
 
     /** Returns the cluster's ID and revision. Fails unless the caller may read the whole prefix. */
     ResponseHeader header() {
@@ -62,47 +51,9 @@ record ClusterKeys(Session session, KeyPrefix prefix) {
     }
 
     /** Searches the history for deletions up to a revision. */
-    History history(long end) {
-        long compacted = 0;
-        while (true) {
-            try {
-                return new History(compacted < end ? deletions(compacted + 1, end) : Deletions.NONE, compacted);
-            } catch (CompactedException gone) {
-                compacted = gone.revision();
-            } catch (EtcdException failure) {
-                throw session.server().failure(failure);
-            }
-        }
-    }
-
-    private Deletions deletions(long start, long end) {
-        Deletions found = Deletions.NONE;
-        try (Watcher watcher = session.server()
-                .client()
-                .watch(prefix.watch()
-                        .setStartRevision(start)
-                        .addFilters(FilterType.NOPUT)
-                        .setFragment(true)
-                        .build())) {
-            while (true) {
-                Optional<WatchResponse> next = watcher.next(PROGRESS_INTERVAL);
-                if (next.isEmpty()) {
-                    header(); // Fails if the cluster is down, whereas the watch would wait
-                    watcher.requestProgress();
-                    continue;
-                }
-                WatchResponse response = next.get();
-                if (response.getEventsCount() == 0 && response.getHeader().getRevision() >= end) {
-                    return found;
-                }
-                for (Event event : response.getEventsList()) {
-                    if (event.getKv().getModRevision() > end) {
-                        return found;
-                    }
-                    found = found.plusKey(event.getKv().getModRevision(), 0);
-                }
-            }
-        }
+    DeletionHistory.Result<Deletions> history(long end) {
+        return new DeletionHistory(session.server(), prefix, session.limit(), ChronoUnit.FOREVER.getDuration())
+                .search(end, Deletions.NONE, (found, deleted) -> found.plusKey(deleted.getModRevision(), 0));
     }
 
     /** Decodes each page while it arrives, so that only one value is in memory. */

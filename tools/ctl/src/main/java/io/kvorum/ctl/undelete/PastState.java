@@ -12,7 +12,7 @@ import io.kvorum.cli.extract.KeyFile;
 import io.kvorum.cli.process.Progress;
 import io.kvorum.cli.text.TypedTime;
 import io.kvorum.ctl.server.ServerFailure;
-import io.kvorum.ctl.undelete.ClusterKeys.History;
+import io.kvorum.ctl.session.DeletionHistory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -102,18 +102,21 @@ final class PastState {
             announce(extract.deletions());
             return accept(extract);
         }
-        History history;
+        DeletionHistory.Result<Deletions> history;
         try (Progress progress = new Progress(invocation)) {
             progress.waitFor("Searching the history");
             history = cluster.history(currentRevision);
         }
-        Deletions recent = history.deletions();
+        Deletions recent = history.found();
         long compacted = history.compactRevision();
-        if (compacted == 0 || (archive == null && !recent.isEmpty())) {
-            if (compacted > 0) {
-                print("Not searched: deletions up to the compaction at revision " + compacted
-                        + ", which need --archive");
-            }
+        if (compacted == 0) {
+            return atRevision(announce(recent));
+        }
+        if (archive == null && !recent.isEmpty()) {
+            refuseGuess(
+                    "deletions up to the compaction at revision " + compacted + " are unknown",
+                    recent,
+                    "--archive=URL");
             return atRevision(announce(recent));
         }
         // Even if the history has a deletion, the accidental one may be an earlier and larger one in the archive.
@@ -124,6 +127,13 @@ final class PastState {
                     Failure.ERROR,
                     "the latest deletion is unknown, because the archive ends at revision " + extract.endRevision()
                             + " and the history is compacted up to " + compacted + "; specify --at or --revision");
+        }
+        if (extract.endRevision() < compacted && !acceptsIncomplete) {
+            refuseGuess(
+                    "deletions after the archive's end at revision " + extract.endRevision()
+                            + " and up to the compaction at revision " + compacted + " are unknown",
+                    recent,
+                    "--" + Undelete.ACCEPT_INCOMPLETE);
         }
         long revision = announce(extract.deletions().followedBy(recent));
         return recent.isEmpty() ? accept(extract) : atRevision(revision);
@@ -166,12 +176,23 @@ final class PastState {
             String choice = "keys with this prefix were deleted in several revisions; specify --at, or --revision="
                     + (latest - 1) + " to undo the latest, or --revision=" + (first - 1)
                     + " to restore the keys that existed before the first deletion";
-            if (!dryRun) {
-                throw new Failure(Failure.ERROR, choice);
-            }
-            print("Ambiguous: " + choice);
+            requireChoice(choice);
         }
         return latest - 1;
+    }
+
+    /** The deletions that the history shows may be only the end of the accident. */
+    private void refuseGuess(String unknown, Deletions recent, String flag) {
+        requireChoice(unknown + ", so more keys may be missing than the history shows; specify --revision="
+                + (recent.firstRevision() - 1)
+                + " to restore only the keys that existed before the first deletion that it shows, or add " + flag);
+    }
+
+    private void requireChoice(String choice) {
+        if (!dryRun) {
+            throw new Failure(Failure.ERROR, choice);
+        }
+        print("Ambiguous: " + choice);
     }
 
     private long accept(ArchiveExtract extract) throws IOException {

@@ -56,7 +56,7 @@ public final class Undelete {
                 .ours()
                 .describe("""
                         Restores keys under the prefix that existed at an earlier revision and do not exist now. Without --at and --revision,
-                        it undoes the deletion under the prefix, and fails if it finds several. It prints the plan and asks for confirmation.
+                        it undoes the deletion under the prefix, and fails if it finds several, or if a compaction may hide some. It prints the plan and asks for confirmation.
                           kvorumctl undelete /prod
                           kvorumctl undelete /prod --at="15m ago" --archive=file:///backup/kvorum
                         A compacted revision needs --archive. So does --at, because the cluster's history has no timestamps.""")

@@ -33,7 +33,7 @@ public final class Snapshot {
                         new Command("status", "<filename>", "Prints a summary of a snapshot file or data directory")
                                 .describe(
                                         "Prints the hash, revision, number of keys, size and version of a snapshot file of etcd or Kvorum,\n"
-                                                + "or of the data directory of a stopped member, without modifying it.")
+                                                + "or of the data directory of a stopped member, without modifying it. Fails if the file's checksum is wrong.")
                                 .runs(new Work(Snapshot::status)));
     }
 
@@ -68,6 +68,7 @@ public final class Snapshot {
             long bytes = source.bytes();
             Content content = new Content();
             content.add(source.buckets(), done -> progress.show(Math.min(done, bytes), bytes));
+            source.verifyChecksum();
             printer.print(new Facts()
                     .number("hash", "Hash", "Hash", content.hash(), Long.toHexString(content.hash()))
                     .number("revision", "Revision", content.revision())

@@ -18,6 +18,9 @@ import org.jspecify.annotations.Nullable;
 
 /** A snapshot file. */
 final class FileSource implements Source {
+    /** The size of a database file is a multiple of this; that of a file with a checksum is not (F3). */
+    private static final int DATABASE_UNIT = 512;
+
     private final SnapshotFile file;
     private final EtcdImage image;
     private final StateContext context = StateContext.alone();
@@ -67,6 +70,13 @@ final class FileSource implements Source {
     @Override
     public @Nullable StoppedMember member() {
         return null;
+    }
+
+    @Override
+    public void verifyChecksum() {
+        if (file.size() % DATABASE_UNIT != 0) {
+            file.verify();
+        }
     }
 
     @Override

@@ -30,6 +30,9 @@ public interface Source extends AutoCloseable {
         return false;
     }
 
+    /** Fails if this is a snapshot file whose checksum is wrong or incomplete. A copy of a database file has none, and passes. */
+    default void verifyChecksum() {}
+
     @Override
     void close();
 }

@@ -49,7 +49,8 @@ launch() {
   if [ "$_kv_name $1" = "kvorum$_kv_tool prepare" ]; then
     case " $* " in
       *" --help "* | *" -h "*) printf '%s\n' "Usage: $_kv_name prepare" "Rebuilds the startup cache in $_kv_folder." ;;
-      *) rm -rf "$_kv_prepared" "$_kv_prepared.lock" && lock && prepare_and_unlock ;;
+      " prepare ") rm -rf "$_kv_prepared" "$_kv_prepared.lock" && lock && prepare_and_unlock ;;
+      *) echo "Error: too many arguments: prepare takes none" >&2; exit 128 ;;
     esac
     exit
   fi

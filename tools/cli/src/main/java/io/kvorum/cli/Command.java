@@ -15,6 +15,7 @@ public final class Command {
     private String description = "";
     private String group = "";
     private boolean extra;
+    private boolean countsArguments;
     private @Nullable Action action;
     private @Nullable Command parent;
 
@@ -66,6 +67,16 @@ public final class Command {
     public Command ours() {
         extra = true;
         return this;
+    }
+
+    /** Leaves it to the action to refuse too many arguments, because etcd's tools have a specific message for this command. */
+    public Command countsArguments() {
+        countsArguments = true;
+        return this;
+    }
+
+    ArgumentLimit argumentLimit() {
+        return countsArguments || action == null ? ArgumentLimit.NONE : ArgumentLimit.of(arguments);
     }
 
     /** Sets the heading under which the help lists the command. */

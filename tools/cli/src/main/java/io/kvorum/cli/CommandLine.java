@@ -2,6 +2,7 @@ package io.kvorum.cli;
 
 import io.kvorum.cli.text.Durations;
 import io.kvorum.cli.text.Numbers;
+import io.kvorum.cli.text.UrlLists;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -86,13 +87,18 @@ public final class CommandLine {
         return list != null ? list : List.of(known(flag).initial());
     }
 
+    /** The values of a list flag that are URLs, whose passwords may contain commas. */
+    public List<String> urls(String flag) {
+        return UrlLists.rejoined(list(flag));
+    }
+
     /** The value of a flag for display, with secrets masked; {@code [a,b]} for a list. */
     String shown(Flag flag) {
         if (flag.kind() == Flag.Kind.STRINGS) {
             return "["
                     + String.join(
                             ",",
-                            list(flag.name()).stream()
+                            urls(flag.name()).stream()
                                     .map(flag.secret()::masked)
                                     .toList()) + "]";
         }

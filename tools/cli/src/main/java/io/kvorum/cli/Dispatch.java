@@ -30,8 +30,8 @@ public final class Dispatch {
     private static void perform(Command root, Invocation invocation) {
         Parser.Chosen chosen = Parser.choose(root, invocation.arguments());
         String word = chosen.command().action() == null ? chosen.word() : null;
-        // For an unknown subcommand, etcdctl prints the group's usage and exits with status 0 (T4).
-        if (word != null && (chosen.command() == root || !invocation.isExact())) {
+        // For an unknown subcommand, etcdctl prints the group's usage and exits with status 0 (T4), as if it had run.
+        if (word != null) {
             throw Mistakes.unknownCommand(chosen.command(), word, invocation);
         }
         CommandLine line;

@@ -7,11 +7,17 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /** Reads lines of standard input, and no byte beyond them. Skips a byte order mark, and preserves bytes that are not valid UTF-8. */
 public final class InputLines {
     private static final List<String> UTF_16_MARKS = List.of("\u00FF\u00FE", "\u00FE\u00FF");
+
+    private static final long SILENCE_SECONDS = 1;
 
     private final InputStream in;
     private boolean isFirst = true;
@@ -36,6 +42,44 @@ public final class InputLines {
      */
     public @Nullable String nextComplete() {
         return read(true);
+    }
+
+    /**
+     * Returns the next line that is not blank, for a caller that expects none; null at the end of the input. A program may keep the pipe
+     * open while it waits for the result, so a second of silence also counts as the end. Do not read the input afterwards.
+     */
+    public @Nullable String trailingText() {
+        ByteArrayOutputStream line = new ByteArrayOutputStream();
+        try {
+            for (int next = readUnlessSilent(); next >= 0; next = readUnlessSilent()) {
+                if (next != '\n') {
+                    line.write(next);
+                } else if (Text.of(line.toByteArray()).isBlank()) {
+                    line.reset();
+                } else {
+                    break;
+                }
+            }
+        } catch (IOException | ExecutionException | InterruptedException failure) {
+            throw new Failure(Failure.INVALID_INPUT, "cannot read standard input: " + failure.getMessage());
+        }
+        String text = Text.of(line.toByteArray());
+        return text.isBlank() ? null : text;
+    }
+
+    private int readUnlessSilent() throws IOException, ExecutionException, InterruptedException {
+        if (in.available() > 0) {
+            return in.read();
+        }
+        FutureTask<Integer> read = new FutureTask<>(in::read);
+        Thread reader = new Thread(read, "standard input");
+        reader.setDaemon(true);
+        reader.start();
+        try {
+            return read.get(SILENCE_SECONDS, TimeUnit.SECONDS);
+        } catch (TimeoutException silent) {
+            return -1;
+        }
     }
 
     private @Nullable String read(boolean onlyComplete) {

@@ -20,7 +20,13 @@ public final class Mistakes {
         List<String> near = NearestName.all(word, names);
         String path = above.path().replaceFirst("etcdctl", invocation.program());
         String unknown = "unknown command \"" + word + "\" for \"" + path + "\"";
-        String help = "Run '" + path + " --help' for usage.";
+        // Up to 3.5, etcdctl had these two commands.
+        boolean hasMoved = above.path().equals("etcdctl snapshot")
+                && List.of("restore", "status").contains(word);
+        String help = hasMoved
+                ? "Use '" + (invocation.isExact() ? Invocation.ETCDUTL : "kvorumutl") + " snapshot " + word
+                        + "' instead."
+                : "Run '" + path + " --help' for usage.";
         if (!invocation.isExact()) {
             return new Failure(Failure.ERROR, unknown + (near.isEmpty() ? ". " + help : "; " + didYouMean(near)));
         }

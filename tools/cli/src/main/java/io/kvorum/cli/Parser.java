@@ -77,24 +77,45 @@ public final class Parser {
      * Reads the arguments of a command.
      *
      * @throws IllegalArgumentException with the text that etcdctl shows
+     * @throws Failure if there are more positional arguments than the command takes
      */
     public static CommandLine parse(Command command, List<String> arguments) {
         CommandLine line = new CommandLine(command);
+        ArgumentLimit limit = command.argumentLimit();
+        boolean followsBooleanFlag = false;
         int at = 0;
         while (at < arguments.size()) {
             String argument = arguments.get(at++);
+            int consumed = 0;
             if (argument.length() < 2 || argument.charAt(0) != '-') {
-                line.word(argument);
+                if (!limit.isRedundant(line.words().size(), argument, followsBooleanFlag)) {
+                    line.word(argument);
+                }
             } else if (argument.equals("--")) {
                 line.separate(arguments.subList(at, arguments.size()));
-                return line;
+                break;
             } else if (argument.charAt(1) == '-') {
-                at += longFlag(line, argument, arguments, at);
+                consumed = longFlag(line, argument, arguments, at);
             } else {
-                at += letters(line, argument, arguments, at);
+                consumed = letters(line, argument, arguments, at);
             }
+            followsBooleanFlag = argument.startsWith("--") && !argument.contains("=") && consumed == 0;
+            at += consumed;
         }
+        requireWithin(limit, line);
         return line;
+    }
+
+    private static void requireWithin(ArgumentLimit limit, CommandLine line) {
+        int count = line.words().size()
+                - (limit.endsAtSeparator() ? line.separated().size() : 0);
+        if (count > limit.max() && !line.isOn("help")) {
+            boolean namesServer = limit.max() == 0
+                    && line.has("endpoints")
+                    && line.words().get(0).contains(":");
+            throw Failure.badArguments(limit.exceededBy(line.command().path().replaceFirst("^\\S* ", ""), count)
+                    + (namesServer ? ", and select servers with --endpoints=URL,URL" : ""));
+        }
     }
 
     /** Parses a long flag, and returns how many further arguments it consumed. */

@@ -9,7 +9,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Validates flag values. */
-final class Values {
+public final class Values {
     /** A field of CSV, quoted or not, and its end. */
     private static final Pattern FIELD = Pattern.compile("(?:\"((?:[^\"]++|\"\")*+)\"|([^\",]*+))(?:,|\\z)");
 
@@ -57,7 +57,12 @@ final class Values {
         };
     }
 
-    private static boolean parseBool(String value) {
+    /**
+     * Parses a boolean in any of Go's spellings.
+     *
+     * @throws IllegalArgumentException with etcdctl's message if it is none of them
+     */
+    public static boolean parseBool(String value) {
         return switch (value) {
             case "1", "t", "T", "true", "TRUE", "True" -> true;
             case "0", "f", "F", "false", "FALSE", "False" -> false;

@@ -2,6 +2,7 @@ package io.kvorum.utl;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kvorum.cli.Command;
 import io.kvorum.cli.Invocation;
 import io.kvorum.cli.NoProcess;
 import io.kvorum.cli.Output;
@@ -14,9 +15,12 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the commands say of a snapshot file, and of what is none. The numbers are those that etcdutl gave for the same file. */
 final class CommandsOnFilesTest {
@@ -199,5 +203,59 @@ final class CommandsOnFilesTest {
                 .isEqualTo(
                         new Result("", "Error: a snapshot file has no log; topic log requires a data directory\n", 1));
         assertThat(run("etcdutl", "inspect", "snap.db").error()).startsWith("Error: unknown command \"inspect\"");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"kvorumutl", "etcdutl"})
+    void theChecksumIsVerifiedIfThereIsOne(String program) throws IOException {
+        byte[] whole = SampleFile.bytes();
+        byte[] changed = whole.clone();
+        changed[new String(whole, StandardCharsets.ISO_8859_1).indexOf("10.0.0.1")]++;
+        Files.write(directory.resolve("changed.db"), changed);
+        Files.write(directory.resolve("cut.db"), Arrays.copyOf(whole, whole.length - 1));
+        Files.write(directory.resolve("bare.db"), Arrays.copyOf(whole, whole.length - 32));
+
+        for (String command : List.of("snapshot status ", "hashkv ")) {
+            for (String file : List.of("changed.db", "cut.db")) {
+                Result result = run(program, (command + file).split(" "));
+                assertThat(result.error()).contains(file + " is damaged: its checksum is");
+                assertThat(result).returns("", Result::out).returns(1, Result::status);
+            }
+            assertThat(run(program, (command + "bare.db").split(" ")))
+                    .isEqualTo(run(program, (command + "snap.db").split(" ")))
+                    .returns(0, Result::status);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"kvorumutl", "etcdutl"})
+    void everyCommandRefusesOneArgumentTooMany(String program) {
+        List<String> full = List.of("""
+                archive extract a, archive list a, archive log a, archive restore a, archive verify a, completion bash,
+                defrag --data-dir=a, hashkv a, inspect a log rows members users leases, migrate a,
+                migrate --data-dir=a --target-version=3.6, promote a, salvage a, snapshot restore a, snapshot status a,
+                version""".split(",\\s"));
+        Command root = Commands.of(program);
+        if (program.equals("etcdutl")) {
+            root.keepOnlyEtcdctl();
+        }
+        List<Command> commands = root.commands().stream()
+                .flatMap(command -> command.commands().isEmpty() ? Stream.of(command) : command.commands().stream())
+                .filter(command -> !command.name().equals("help"))
+                .toList();
+
+        assertThat(commands)
+                .allSatisfy(command -> assertThat(full)
+                        .filteredOn(line -> (program + " " + line).startsWith(command.path()))
+                        .isNotEmpty()
+                        .allSatisfy(line -> {
+                            Result refused = run(program, (line + " extra").split(" "));
+                            assertThat(refused.error()).as(line).containsPattern("too many arguments|accepts 1 arg");
+                            assertThat(refused.status()).as(line).isNotZero();
+                            if (!line.equals("migrate a") || program.equals("kvorumutl")) {
+                                assertThat(run(program, line.split(" ")).error())
+                                        .doesNotContain("too many arguments");
+                            }
+                        }));
     }
 }

@@ -126,6 +126,15 @@ final class LauncherIT {
     }
 
     @Test
+    void prepareRefusesAnArgument() throws Exception {
+        for (String name : List.of("kvorumctl", "kvorumutl")) {
+            Result result = run(PROGRAM.resolveSibling(name).toString(), "prepare", "extra");
+            assertThat(result.output()).contains("too many arguments");
+            assertThat(result.status()).isEqualTo(128);
+        }
+    }
+
+    @Test
     void onlySavingASnapshotUsesTheC2Compiler() throws Exception {
         String line = "KVORUMCTL_JAVA_OPTS='-XX:+PrintCommandLineFlags -version' \"$0\" --endpoints=a ";
 

@@ -46,6 +46,13 @@ final class SecretsInOutputTest {
             --endpoints=root:hunter2@HOST:x get k                                    | is not a valid endpoint
             ETCDCTL_USERNAME=root:hunter2 --endpoints=HOST get k                     | ETCDCTL_USERNAME
             ETCDCTL_PASSWD=hunter2 --endpoints=HOST get k                            | ETCDCTL_PASSWD
+            --endpoints=http://root:hunter2,hunter2@HOST --debug get k               | =[http://root:******@HOST]
+            --endpoints=HOST,root:hunter2,a:b,hunter2@HOST endpoint health           | root:******@HOST is healthy
+            --endpoints=http://root:1234,hunter2@HOST,HOST --debug get k             | =[http://root:******@HOST,HOST]
+            --endpoints=http://root:a@hunter2,hunter2@HOST --debug get k             | =[http://root:******@HOST]
+            --endpoints=HOST,root:hunter2@HOST,http://a:hunter2@HOST --debug get k   | =[HOST,root:******@HOST,http://a:******@HOST]
+            --endpoints=HOST member add a --peer-urls=http://a:hunter2,hunter2@HOST/x | http://a:******@HOST/x
+            ETCDCTL_API=2 --endpoints=http://root:hunter2,hunter2@HOST --debug ls    | http://root:******@HOST
             --endpoints=HOST get k -password=hunter2                                 | in -password=******
             --endpoints=HOST get k -uroot:hunter2                                    | in -uroot:******
             --endpoints=HOST get k ---password=hunter2                               | ---password=******

@@ -24,6 +24,7 @@ public final class Completion implements Action {
                             source <(etcdctl completion zsh)
                             etcdctl completion fish | source\
                           """)
+                .countsArguments()
                 .runs(new Completion());
     }
 

@@ -13,7 +13,7 @@ public final class Information implements Action {
 
     /** The {@code help} command, for any program. */
     public static Command help() {
-        return new Command("help", "[command]", "Shows help for a command").runs(new Information());
+        return new Command("help", "[command...]", "Shows help for a command").runs(new Information());
     }
 
     public static Command options() {

@@ -3,6 +3,7 @@ package io.kvorum.cli.process;
 import io.kvorum.cli.Failure;
 import io.kvorum.cli.InputLines;
 import io.kvorum.cli.Invocation;
+import io.kvorum.cli.text.Text;
 import java.io.InputStream;
 import java.util.Objects;
 
@@ -33,10 +34,22 @@ public final class Passwords {
         return first;
     }
 
-    /** The first word that is piped in. */
-    public static String piped(Invocation invocation) {
-        String[] words = readLine(invocation.in()).strip().split("\\s+", 2);
-        return words[0];
+    /** Refuses a new password that protects nothing, or that would be stored as another one. */
+    public static void requireUsable(String password) {
+        Failure.require(!password.isEmpty(), "empty password; check the file or variable that it comes from");
+        // Encoding would replace each invalid byte with a question mark.
+        Failure.require(Text.isUtf8(password), "the new password is not valid UTF-8; save or type it as UTF-8");
+        Failure.require(
+                password.indexOf('\0') < 0,
+                "the new password contains NUL bytes, so it is probably UTF-16; save it as UTF-8");
+    }
+
+    /** Refuses piped text after the line of a new password, because it may be the rest of that password. A repetition is fine. */
+    public static void requireEndOfInput(String password, Invocation invocation) {
+        String more = invocation.process().hasTerminal() ? null : new InputLines(invocation.in()).trailingText();
+        Failure.require(
+                more == null || more.strip().equals(password.strip()),
+                "a password is one line, but standard input has more; nothing was changed");
     }
 
     /** Reads one line and no byte beyond it. A byte order mark is not part of the password. */

@@ -11,7 +11,7 @@ public final class Words {
      * Splits at whitespace. {@code "…"} supports Go's escapes and {@code '…'} supports none. A quoted string must begin at the start of a
      * word; its closing quote ends the word even if no whitespace follows.
      *
-     * @throws IllegalArgumentException if a quoted word has an invalid escape
+     * @throws IllegalArgumentException if a quoted word has an invalid escape, or no closing quote
      */
     public static List<String> split(String line) {
         List<String> words = new ArrayList<>();
@@ -22,7 +22,9 @@ public final class Words {
             if (end > 0) {
                 words.add(character == '"' ? Quoted.unquote(line.substring(at, end)) : line.substring(at + 1, end - 1));
                 at = end;
-            } else if (isBlank(character) || isQuote(character)) {
+            } else if (isQuote(character)) {
+                throw new IllegalArgumentException("unterminated quote at column " + (at + 1));
+            } else if (isBlank(character)) {
                 at++;
             } else {
                 end = bareEnd(line, at);

@@ -23,8 +23,12 @@ public final class Administration implements Action {
         Administration administration = new Administration();
         return new Command("alarm", "<subcommand>", "Manages alarms")
                 .has(
-                        new Command("disarm", "", "Disarms all alarms").runs(administration),
-                        new Command("list", "", "Lists the active alarms").runs(administration));
+                        new Command("disarm", "", "Disarms all alarms")
+                                .countsArguments()
+                                .runs(administration),
+                        new Command("list", "", "Lists the active alarms")
+                                .countsArguments()
+                                .runs(administration));
     }
 
     public static Command downgrade() {
@@ -33,11 +37,13 @@ public final class Administration implements Action {
                 .has(
                         new Command("cancel", "", "Cancels the downgrade in progress").runs(administration),
                         new Command("enable", "<TARGET_VERSION>", "Starts a downgrade to the target version")
+                                .countsArguments()
                                 .runs(administration),
                         new Command(
                                         "validate",
                                         "<TARGET_VERSION>",
                                         "Checks whether the cluster can be downgraded to the target version")
+                                .countsArguments()
                                 .runs(administration));
     }
 

@@ -18,6 +18,7 @@ import io.kvorum.cli.Flag;
 import io.kvorum.cli.Invocation;
 import io.kvorum.cli.text.Numbers;
 import io.kvorum.cli.text.Quoted;
+import io.kvorum.cli.text.UrlLists;
 import io.kvorum.ctl.output.MemberViews;
 import io.kvorum.ctl.session.Consistency;
 import io.kvorum.ctl.session.Session;
@@ -35,6 +36,7 @@ public final class Member implements Action {
                                 .with(
                                         Flag.string("peer-urls", "comma-separated peer URLs of the member"),
                                         Flag.bool("learner", "add a learner, which does not vote until it is promoted"))
+                                .countsArguments()
                                 .runs(member),
                         MemberLeave.command(),
                         new Command("list", "", "Lists the members")
@@ -119,7 +121,7 @@ public final class Member implements Action {
         if (urls.isEmpty()) {
             throw Failure.badArguments("member peer urls not provided");
         }
-        return List.of(urls.split(",", -1));
+        return UrlLists.split(urls);
     }
 
     private static void list(CommandLine line, Invocation invocation) {

@@ -42,6 +42,7 @@ public final class Snapshot implements Action {
                                         "l",
                                         "l for all acknowledged writes, which needs a leader; s for the member's own data, which may be stale")
                                 .ours())
+                        .countsArguments()
                         .runs(new Snapshot()));
     }
 

@@ -16,6 +16,7 @@ public final class Compaction implements Action {
     public static Command command() {
         return new Command("compaction", "[options] <revision>", "Compacts the key history up to a revision")
                 .with(Flag.bool("physical", "wait until the compacted revisions are removed from the storage"))
+                .countsArguments()
                 .runs(new Compaction());
     }
 

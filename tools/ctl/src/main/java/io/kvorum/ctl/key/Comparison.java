@@ -15,6 +15,7 @@ final class Comparison {
     private String key = "";
     private String operator = "";
     private String value = "";
+    private String rest = "";
 
     private Comparison(String line, String target) {
         this.line = line;
@@ -32,6 +33,10 @@ final class Comparison {
             throw invalid("malformed comparison: " + line + "; got " + comparison.target + "("
                     + Quoted.quote(comparison.key) + ") " + comparison.operator + " "
                     + Quoted.quote(comparison.value));
+        }
+        if (!comparison.rest.isEmpty() && !comparison.rest.startsWith("#")) {
+            throw invalid(
+                    "malformed comparison: " + line + " (text after the value; put each comparison on its own line)");
         }
         if (isExact && comparison.target.equals("lease")) {
             throw invalid("malformed comparison: " + line + " (leases cannot be compared)");
@@ -60,6 +65,7 @@ final class Comparison {
                 return false;
             }
             value = Quoted.unquote(text.substring(valueBegin, valueEnd));
+            rest = text.substring(valueEnd).strip();
             return true;
         } catch (IllegalArgumentException wrongEscape) {
             return false;

@@ -27,6 +27,7 @@ public final class Delete implements Action {
                         Flag.bool("prev-kv", "print the deleted key-value pairs"),
                         Flag.bool("from-key", "delete all keys greater than or equal to <key>"),
                         Flag.bool("range", "delete all keys from <key> up to, but excluding, [range_end]"))
+                .countsArguments()
                 .runs(new Delete());
     }
 

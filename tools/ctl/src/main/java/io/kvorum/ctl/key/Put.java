@@ -66,6 +66,8 @@ public final class Put implements Action {
             request.setValue(value(line, invocation));
         } else if (line.words().size() > 1) {
             throw Failure.badArguments("put command needs only 1 argument when 'ignore-value' is set");
+        } else if (line.isGiven("from-file")) {
+            throw Failure.badArguments("specify only one of --from-file and --ignore-value");
         }
         try {
             return request.setLease(Numbers.signed(line.text("lease"), 16)).build();

@@ -18,7 +18,7 @@ public final class Txn implements Action {
                         "txn", "[options]", "Runs a transaction: comparisons, then the success or the failure requests")
                 .describe(
                         "Reads three sections from standard input: the comparisons, the requests to run if all comparisons are true,"
-                                + "\nand the requests to run otherwise. End each section with a blank line, including the last.\n\n"
+                                + "\nand the requests to run otherwise. End each section with a blank line; for the last, the end of the input suffices.\n\n"
                                 + "  etcdctl txn <<'END'\n"
                                 + "  value(\"door\") = \"open\"\n\n"
                                 + "  put door closed\n\n"
@@ -27,6 +27,7 @@ public final class Txn implements Action {
                                 + "A comparison tests value, version, create, mod or lease with =, !=, > or <. A request is get, put or"
                                 + " del.")
                 .with(Flag.bool("interactive", "prompt for each section").letter('i'))
+                .countsArguments()
                 .runs(new Txn());
     }
 
@@ -41,9 +42,9 @@ public final class Txn implements Action {
             prompt(line, invocation, "compares:");
             request.addAllCompare(lines.comparisons());
             prompt(line, invocation, "success requests (get, put, del):");
-            request.addAllSuccess(lines.requests("success requests"));
+            request.addAllSuccess(lines.successRequests());
             prompt(line, invocation, "failure requests (get, put, del):");
-            request.addAllFailure(lines.requests("failure requests"));
+            request.addAllFailure(lines.failureRequests());
             session.print(
                     new TxnView(session.askPatiently("etcdserverpb.KV/Txn", request.build(), TxnResponse.parser())));
         }

@@ -11,6 +11,7 @@ import io.kvorum.cli.Parser;
 import io.kvorum.cli.Usage;
 import io.kvorum.cli.text.Words;
 import java.io.BufferedInputStream;
+import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -20,7 +21,16 @@ final class TxnLines {
     private final InputLines lines;
 
     TxnLines(Invocation invocation) {
-        this.invocation = invocation;
+        // A put without a value must not take the rest of the transaction for it.
+        this.invocation = new Invocation(
+                invocation.program(),
+                invocation.arguments(),
+                invocation.environment(),
+                invocation.directory(),
+                InputStream.nullInputStream(),
+                invocation.out(),
+                invocation.error(),
+                invocation.process());
         this.lines = new InputLines(new BufferedInputStream(invocation.in()));
     }
 
@@ -32,8 +42,31 @@ final class TxnLines {
         return comparisons;
     }
 
-    /** Reads the next section of requests. {@code section} names it in error messages. */
-    List<RequestOp> requests(String section) {
+    List<RequestOp> successRequests() {
+        return requests("success requests");
+    }
+
+    /** Reads the last section, which must be the end of the input. On a terminal, the blank line sends the transaction, and Ctrl-D cancels it. */
+    List<RequestOp> failureRequests() {
+        if (invocation.process().hasTerminal()) {
+            return requests("failure requests");
+        }
+        List<RequestOp> requests = new ArrayList<>();
+        String line = lines.next();
+        for (; line != null && !line.isBlank(); line = lines.next()) {
+            requests.add(request(line.strip()));
+        }
+        if (line != null && lines.trailingText() != null) {
+            throw new Failure(
+                    Failure.INVALID_INPUT,
+                    "the input continues after the third blank line, which ends the transaction, and nothing was sent."
+                            + " Put exactly one blank line after each section");
+        }
+        return requests;
+    }
+
+    /** @param section names the section in error messages */
+    private List<RequestOp> requests(String section) {
         List<RequestOp> requests = new ArrayList<>();
         for (String line = next(section); !line.isEmpty(); line = next(section)) {
             requests.add(request(line));

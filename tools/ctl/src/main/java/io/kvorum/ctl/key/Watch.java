@@ -49,6 +49,9 @@ public final class Watch implements Action {
                     + invocation.variable(RANGE_END) + "\"");
         }
         if (line.isOn("interactive")) {
+            Failure.require(
+                    line.words().isEmpty(),
+                    "too many arguments: watch --interactive reads its requests from standard input");
             interact(line, invocation);
             return;
         }

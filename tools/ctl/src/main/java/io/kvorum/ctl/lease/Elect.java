@@ -27,6 +27,7 @@ public final class Elect implements Action {
         return new Command("elect", "<election-name> [proposal]", "Campaigns in a leader election, or observes it")
                 .with(Flag.bool("listen", "print the current leader and every change")
                         .letter('l'))
+                .countsArguments()
                 .runs(new Elect());
     }
 

@@ -86,7 +86,7 @@ public final class ConnectionFlags {
                             || invocation.variable(variable).isEmpty(),
                     variable + " applies only to the v2 commands; set ETCDCTL_ENDPOINTS or --endpoints");
         }
-        return line.list("endpoints").stream().map(ServerUrl::maskedEndpoint).toList();
+        return line.urls("endpoints").stream().map(ServerUrl::maskedEndpoint).toList();
     }
 
     private List<String> discovered(String domain) {

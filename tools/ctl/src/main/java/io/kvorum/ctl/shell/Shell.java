@@ -34,7 +34,7 @@ public final class Shell implements Action {
 
     @Override
     public void run(CommandLine line, Invocation invocation) {
-        Failure.require(line.words().isEmpty(), "shell takes no arguments; it reads commands from standard input");
+
         Commands commands = new Commands(line, invocation);
         int status;
         try (ServerPool pool = new ServerPool()) {

@@ -53,14 +53,14 @@ public final class Top implements Action {
 
     @Override
     public void run(CommandLine line, Invocation invocation) {
-        Failure.require(line.words().isEmpty(), "top takes no arguments; select the cluster with --endpoints");
+
         Variables.apply(line, invocation);
         ConnectionFlags flags = ConnectionFlags.of(line, invocation);
         Printer printer = Session.printer(line, invocation);
         long interval = Math.max(SHORTEST_INTERVAL, line.nanoseconds("interval"));
         long commandTimeout = line.nanoseconds("command-timeout");
         long pollTimeout = Math.min(MAX_POLL_TIMEOUT, commandTimeout);
-        List<String> urls = line.isGiven("metrics-url") ? line.list("metrics-url") : List.of();
+        List<String> urls = line.isGiven("metrics-url") ? line.urls("metrics-url") : List.of();
         boolean isLive = !line.isOn("once")
                 && printer.is("simple")
                 && OpenedTerminal.isAvailable(invocation)

@@ -26,9 +26,15 @@ public final class Auth implements Action {
         Auth auth = new Auth();
         return new Command("auth", "<subcommand>", "Enables or disables authentication")
                 .has(
-                        new Command("disable", "", "Disables authentication").runs(auth),
-                        new Command("enable", "", "Enables authentication").runs(auth),
-                        new Command("status", "", "Shows whether authentication is enabled").runs(auth));
+                        new Command("disable", "", "Disables authentication")
+                                .countsArguments()
+                                .runs(auth),
+                        new Command("enable", "", "Enables authentication")
+                                .countsArguments()
+                                .runs(auth),
+                        new Command("status", "", "Shows whether authentication is enabled")
+                                .countsArguments()
+                                .runs(auth));
     }
 
     @Override

@@ -44,7 +44,9 @@ public final class Role implements Action {
                                         "Grants a role read, write or readwrite permission on a key or range")
                                 .with(rangeFlags())
                                 .runs(role),
-                        new Command("list", "", "Lists all roles").runs(role),
+                        new Command("list", "", "Lists all roles")
+                                .countsArguments()
+                                .runs(role),
                         new Command(
                                         "revoke-permission",
                                         "<role name> <key> [endkey]",
@@ -185,13 +187,13 @@ public final class Role implements Action {
                 !prefix || !open || keys.size() > 1 && !keys.get(0).isEmpty(),
                 "--from-key and --prefix flags are mutually exclusive");
         ByteString key = Text.message(keys.get(0));
-        if (key.isEmpty()) {
+        if (key.isEmpty() && (keys.size() == 1 || keys.get(1).isEmpty())) {
             return new KeyRange(Ranges.NO_END, prefix || open ? Ranges.NO_END : ByteString.EMPTY);
         }
         if (keys.size() > 1) {
             Failure.require(!prefix, "unexpected endkey argument with --prefix flag");
             Failure.require(!open, "unexpected endkey argument with --from-key flag");
-            return new KeyRange(key, Text.message(keys.get(1)));
+            return new KeyRange(key.isEmpty() ? Ranges.NO_END : key, Text.message(keys.get(1)));
         }
         return new KeyRange(key, prefix ? Ranges.prefixEnd(key) : open ? Ranges.NO_END : ByteString.EMPTY);
     }

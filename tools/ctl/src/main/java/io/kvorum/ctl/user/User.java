@@ -24,7 +24,6 @@ import io.kvorum.cli.Failure;
 import io.kvorum.cli.Flag;
 import io.kvorum.cli.Invocation;
 import io.kvorum.cli.process.Passwords;
-import io.kvorum.cli.text.Text;
 import io.kvorum.ctl.output.AuthViews;
 import io.kvorum.ctl.output.Change;
 import io.kvorum.ctl.session.Session;
@@ -42,7 +41,7 @@ public final class User implements Action {
                                 .with(
                                         Flag.bool(
                                                         "interactive",
-                                                        "prompt for the password; if false, read it from standard input")
+                                                        "prompt for the password; if false, read it as one line from standard input")
                                                 .initially("true"),
                                         Flag.string("new-user-password", "password of the new user")
                                                 .secret(Flag.Secret.ALL),
@@ -55,11 +54,13 @@ public final class User implements Action {
                                 .with(Flag.bool("detail", "also show the permissions of each role"))
                                 .runs(user),
                         new Command("grant-role", "<user name> <role name>", "Grants a role to a user").runs(user),
-                        new Command("list", "", "Lists all users").runs(user),
+                        new Command("list", "", "Lists all users")
+                                .countsArguments()
+                                .runs(user),
                         new Command("passwd", "<user name> [options]", "Changes a user's password")
                                 .with(Flag.bool(
                                                 "interactive",
-                                                "prompt for the password; if false, read it from standard input")
+                                                "prompt for the password; if false, read it as one line from standard input")
                                         .initially("true"))
                                 .runs(user),
                         new Command("revoke-role", "<user name> <role name>", "Revokes a role from a user").runs(user));
@@ -107,6 +108,7 @@ public final class User implements Action {
                 .setName(argument)
                 .setOptions(UserAddOptions.newBuilder().setNoPassword(line.isOn("no-password")));
         int colon = argument.indexOf(':');
+        boolean isPiped = false;
         if (!line.isOn("no-password")) {
             if (!line.text("new-user-password").isEmpty()) {
                 request.setPassword(line.text("new-user-password"));
@@ -115,10 +117,15 @@ public final class User implements Action {
                 request.setName(argument.substring(0, colon)).setPassword(argument.substring(colon + 1));
             } else {
                 request.setPassword(password(argument, line, invocation));
+                isPiped = !line.isOn("interactive");
             }
-            requireUtf8(request.getPassword());
+            Passwords.requireUsable(request.getPassword());
         }
         try (Session session = Session.open(line, invocation)) {
+            if (isPiped) {
+                // Only now, because the login's password may be the next line.
+                Passwords.requireEndOfInput(request.getPassword(), invocation);
+            }
             AuthUserAddResponse response =
                     session.askPatiently("etcdserverpb.Auth/UserAdd", request.build(), AuthUserAddResponse.parser());
             session.print(new Change(
@@ -126,16 +133,8 @@ public final class User implements Action {
         }
     }
 
-    /** Protobuf would replace each invalid byte with a question mark, and so set a different password. */
-    private static void requireUtf8(String password) {
-        Failure.require(Text.isUtf8(password), "the new password is not valid UTF-8; save or type it as UTF-8");
-        Failure.require(
-                password.indexOf('\0') < 0,
-                "the new password contains NUL bytes, so it is probably UTF-16; save it as UTF-8");
-    }
-
     private static String password(String user, CommandLine line, Invocation invocation) {
-        return line.isOn("interactive") ? Passwords.askNew(user, invocation) : Passwords.piped(invocation);
+        return line.isOn("interactive") ? Passwords.askNew(user, invocation) : Passwords.readLine(invocation.in());
     }
 
     private static void delete(String name, CommandLine line, Invocation invocation) {
@@ -186,8 +185,11 @@ public final class User implements Action {
                 .setName(name)
                 .setPassword(password(name, line, invocation))
                 .build();
-        requireUtf8(request.getPassword());
+        Passwords.requireUsable(request.getPassword());
         try (Session session = Session.open(line, invocation)) {
+            if (!line.isOn("interactive")) {
+                Passwords.requireEndOfInput(request.getPassword(), invocation);
+            }
             AuthUserChangePasswordResponse response = session.askPatiently(
                     "etcdserverpb.Auth/UserChangePassword", request, AuthUserChangePasswordResponse.parser());
             session.print(new Change("Password updated", response.hasHeader(), response.getHeader(), response));

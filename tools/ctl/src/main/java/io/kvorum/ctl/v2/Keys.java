@@ -227,7 +227,8 @@ final class Keys {
     /** Runs a program for each change. */
     void execute() {
         List<String> words = options.words();
-        if (words.size() < 2) {
+        int programBegin = words.size() > 1 && words.get(1).equals("--") ? 2 : 1;
+        if (words.size() <= programBegin) {
             throw new Failure(Failure.ERROR, " key and command to exec required");
         }
         long after = options.number("after-index");
@@ -235,7 +236,7 @@ final class Keys {
             Event event = next(path(words.get(0)), after);
             after = event.number("modifiedIndex");
             ProcessBuilder program = StartedProgram.builder(
-                    words.subList(1, words.size()),
+                    words.subList(programBegin, words.size()),
                     Map.of(
                             "ETCD_WATCH_ACTION", event.action(),
                             "ETCD_WATCH_MODIFIED_INDEX", Long.toString(after),

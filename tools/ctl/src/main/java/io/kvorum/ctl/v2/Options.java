@@ -1,5 +1,7 @@
 package io.kvorum.ctl.v2;
 
+import io.kvorum.cli.ArgumentLimit;
+import io.kvorum.cli.Values;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -24,11 +26,17 @@ final class Options {
      * @param flags the value type of each flag, by name
      * @param aliases maps short and old names to flag names
      * @param stopAtFirstArgument whether flag parsing stops at the first argument that is not a flag
+     * @param limit of the command, whose redundant arguments are dropped
      * @throws IllegalArgumentException with the text that etcdctl shows
      */
     static Options parse(
-            List<String> arguments, Map<String, Kind> flags, Map<String, String> aliases, boolean stopAtFirstArgument) {
+            List<String> arguments,
+            Map<String, Kind> flags,
+            Map<String, String> aliases,
+            boolean stopAtFirstArgument,
+            ArgumentLimit limit) {
         Options options = new Options();
+        int afterSwitch = -1;
         int at = 0;
         while (at < arguments.size()) {
             String argument = arguments.get(at++);
@@ -37,7 +45,9 @@ final class Options {
                 return options;
             }
             if (argument.length() < 2 || argument.charAt(0) != '-') {
-                options.words.add(argument);
+                if (!limit.isRedundant(options.words.size(), argument, at - 1 == afterSwitch)) {
+                    options.words.add(argument);
+                }
                 if (stopAtFirstArgument) {
                     options.words.addAll(arguments.subList(at, arguments.size()));
                     return options;
@@ -57,6 +67,7 @@ final class Options {
                 value = flag.substring(equals + 1);
             } else if (kind == Kind.SWITCH) {
                 value = "true";
+                afterSwitch = at;
             } else if (at < arguments.size()) {
                 value = arguments.get(at++);
             } else {
@@ -72,6 +83,8 @@ final class Options {
         try {
             if (kind == Kind.NUMBER) {
                 Long.parseLong(value);
+            } else if (kind == Kind.SWITCH) {
+                Values.parseBool(value);
             } else if (kind == Kind.DURATION) {
                 io.kvorum.cli.text.Durations.nanoseconds(value);
             }
@@ -86,7 +99,7 @@ final class Options {
     }
 
     boolean isOn(String flag) {
-        return Boolean.parseBoolean(values.get(flag));
+        return Values.parseBool(values.getOrDefault(flag, "false"));
     }
 
     boolean isGiven(String flag) {

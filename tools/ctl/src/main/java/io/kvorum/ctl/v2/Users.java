@@ -5,9 +5,10 @@ import com.google.gson.JsonObject;
 import io.kvorum.api.json.JsonText;
 import io.kvorum.cli.Failure;
 import io.kvorum.cli.Output;
+import io.kvorum.cli.process.Passwords;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.UnaryOperator;
+import java.util.function.Supplier;
 
 /** Commands on the users and roles of the v2 API. */
 final class Users {
@@ -16,11 +17,11 @@ final class Users {
 
     private final Http http;
     private final Options options;
-    private final UnaryOperator<String> password;
+    private final Supplier<String> password;
     private final Output out;
 
-    /** @param password prompts for a password */
-    Users(Http http, Options options, UnaryOperator<String> password, Output out) {
+    /** @param password prompts for a new password */
+    Users(Http http, Options options, Supplier<String> password, Output out) {
         this.http = http;
         this.options = options;
         this.password = password;
@@ -56,9 +57,9 @@ final class Users {
         switch (command) {
             case "add" -> {
                 int colon = name.indexOf(':');
-                String secret = colon < 0 ? password.apply("New password: ") : name.substring(colon + 1);
+                String secret = colon < 0 ? password.get() : name.substring(colon + 1);
                 String user = colon < 0 ? name : name.substring(0, colon);
-                change(USERS, "user", user, ",\"password\":" + JsonText.quote(secret));
+                setPassword(user, secret);
                 out.line("User " + user + " created");
             }
             case "get" -> {
@@ -78,7 +79,7 @@ final class Users {
                 out.line("User " + name + " removed");
             }
             case "passwd" -> {
-                change(USERS, "user", name, ",\"password\":" + JsonText.quote(password.apply("New password: ")));
+                setPassword(name, password.get());
                 out.line("Password updated");
             }
             default -> {
@@ -89,6 +90,15 @@ final class Users {
                 out.line("User " + name + " updated");
             }
         }
+    }
+
+    private void setPassword(String user, String secret) {
+        try {
+            Passwords.requireUsable(secret);
+        } catch (Failure unusable) {
+            throw Members.plain(unusable.message());
+        }
+        change(USERS, "user", user, ",\"password\":" + JsonText.quote(secret));
     }
 
     private static String list(String names) {

@@ -1,7 +1,9 @@
 package io.kvorum.ctl.v2;
 
+import io.kvorum.cli.ArgumentLimit;
 import io.kvorum.cli.Failure;
 import io.kvorum.cli.Invocation;
+import io.kvorum.cli.text.UrlLists;
 import io.kvorum.client.http2.CertificateRequests;
 import io.kvorum.client.http2.PemFiles;
 import io.kvorum.ctl.v2.Options.Kind;
@@ -96,13 +98,16 @@ public final class V2 {
         }
         String command = words.get(0);
         if (!V2Commands.has(command)) {
-            throw new Failure(NO_COMMAND, Http.PLAIN + "No help topic for '" + command + "'");
+            throw unknownCommand(command);
         }
         List<String> rest = words.subList(1, words.size());
         if (V2Commands.isGroup(command)) {
-            if (rest.isEmpty() || !V2Commands.has(command + " " + rest.get(0))) {
+            if (rest.isEmpty() || List.of("help", "h", "--help", "-help", "-h").contains(rest.get(0))) {
                 invocation.out().print(V2Commands.help(command));
                 return;
+            }
+            if (!V2Commands.has(command + " " + rest.get(0))) {
+                throw unknownCommand(rest.get(0));
             }
             command += " " + rest.get(0);
             rest = rest.subList(1, rest.size());
@@ -112,7 +117,18 @@ public final class V2 {
             invocation.out().print(V2Commands.help(command));
             return;
         }
+        ArgumentLimit limit = V2Commands.argumentLimit(command);
+        if (options.words().size() > limit.max()) {
+            throw new Failure(
+                    Failure.ERROR,
+                    " " + limit.exceededBy(command, options.words().size()));
+        }
         dispatch(command, options, global);
+    }
+
+    private static Failure unknownCommand(String word) {
+        // A misplaced flag may have a secret as its value.
+        return new Failure(NO_COMMAND, Http.PLAIN + "No help topic for '" + word.replaceFirst("(?s)=.*", "") + "'");
     }
 
     private Options parse(
@@ -122,7 +138,12 @@ public final class V2 {
             aliases.put("f", "forever");
         }
         try {
-            return Options.parse(arguments, flags, aliases, stopAtFirstArgument);
+            return Options.parse(
+                    arguments,
+                    flags,
+                    aliases,
+                    stopAtFirstArgument,
+                    command.isEmpty() ? ArgumentLimit.NONE : V2Commands.argumentLimit(command));
         } catch (IllegalArgumentException wrong) {
             invocation.out().line("Incorrect Usage" + (command.isEmpty() ? ". " : ": ") + wrong.getMessage() + "\n");
             invocation.out().print(command.isEmpty() ? V2Commands.overview() : V2Commands.help(command));
@@ -164,10 +185,7 @@ public final class V2 {
             }
             default -> {
                 if (!List.of("simple", "extended", "json").contains(format)) {
-                    // The command has not run, so only a read may have etcdctl's status 0.
-                    throw new Failure(
-                            command.equals("get") && invocation.isExact() ? 0 : Failure.ERROR,
-                            Http.PLAIN + "Unsupported output format: " + format);
+                    throw Members.plain("Unsupported output format: " + format);
                 }
                 new Keys(http, options, format, invocation).run(command);
             }
@@ -175,7 +193,7 @@ public final class V2 {
     }
 
     private Users users(Http http, Options options) {
-        return new Users(http, options, prompt -> V2Commands.password(prompt, invocation), invocation.out());
+        return new Users(http, options, () -> V2Commands.newPassword(invocation), invocation.out());
     }
 
     private Http connect(Options global, String command) {
@@ -185,7 +203,8 @@ public final class V2 {
             throw new Failure(Failure.ERROR, " the v2 commands do not support --discovery-srv; use --endpoints");
         }
         List<String> endpoints = new ArrayList<>();
-        for (String endpoint : (given.isEmpty() ? "http://127.0.0.1:2379,http://127.0.0.1:4001" : given).split(",")) {
+        for (String endpoint : UrlLists.split(
+                given.isEmpty() ? "http://127.0.0.1:2379,http://127.0.0.1:4001" : given.replaceFirst(",+$", ""))) {
             String url = ServerUrl.maskedEndpoint(endpoint.strip());
             if (!url.contains("://")) {
                 throw Members.plain("parse \"" + url + "\": first path segment in URL cannot contain colon");

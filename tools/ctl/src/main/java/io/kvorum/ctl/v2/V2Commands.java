@@ -1,5 +1,6 @@
 package io.kvorum.ctl.v2;
 
+import io.kvorum.cli.ArgumentLimit;
 import io.kvorum.cli.Failure;
 import io.kvorum.cli.Invocation;
 import io.kvorum.cli.process.Passwords;
@@ -71,6 +72,10 @@ final class V2Commands {
         return ALL.getOrDefault(command, "||").split("\\|", -1);
     }
 
+    static ArgumentLimit argumentLimit(String command) {
+        return ArgumentLimit.of(parts(command)[0]);
+    }
+
     static Map<String, Kind> flags(String command) {
         Map<String, Kind> flags = new HashMap<>();
         for (String flag : parts(command)[1].split(" ")) {
@@ -131,5 +136,16 @@ final class V2Commands {
         } catch (Failure unreadable) {
             throw Members.plain(unreadable.message());
         }
+    }
+
+    /** Like {@link #password}. A piped password must be the rest of the input. */
+    static String newPassword(Invocation invocation) {
+        String password = password("New password: ", invocation);
+        try {
+            Passwords.requireEndOfInput(password, invocation);
+        } catch (Failure more) {
+            throw Members.plain(more.message());
+        }
+        return password;
     }
 }

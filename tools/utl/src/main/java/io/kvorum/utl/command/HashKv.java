@@ -28,6 +28,7 @@ public final class HashKv {
                         For a running member, use "kvorumctl endpoint hashkv".\
                         """)
                 .with(Flag.number("rev", "highest revision to hash; 0 for the latest"))
+                .countsArguments()
                 .runs(new Work(HashKv::run));
     }
 
@@ -46,6 +47,7 @@ public final class HashKv {
                 () -> Work.memberFiles(line, invocation), DataPaths.of(invocation, name), null, Work.patience(line))) {
             Sources.requireComplete(source);
             KeyHash hash = source.state().keys().hash(line.number("rev"));
+            source.verifyChecksum();
             printer.print(new Facts()
                     .number("hash", "Hash", Integer.toUnsignedLong(hash.hash()))
                     .number("hashRevision", "Hash revision", hash.hashRevision())

@@ -51,6 +51,9 @@ public final class MoveData implements Action {
     @Override
     public void run(CommandLine line, Invocation invocation) {
         if (StorageVersion.isSelected(line, invocation)) {
+            Failure.require(
+                    line.words().isEmpty(),
+                    "too many arguments: this form of migrate takes the directory only from --data-dir");
             try {
                 StorageVersion.change(line, invocation);
             } catch (IOException failure) {

@@ -2,7 +2,7 @@ package io.kvorum.cli;
 
 import io.kvorum.cli.text.Durations;
 import io.kvorum.cli.text.Numbers;
-import io.kvorum.cli.text.UrlLists;
+import io.kvorum.net.UrlLists;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

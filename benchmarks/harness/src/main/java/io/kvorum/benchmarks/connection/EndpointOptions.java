@@ -6,6 +6,7 @@ import io.kvorum.api.etcdserverpb.AuthenticateRequest;
 import io.kvorum.benchmarks.load.LoadConnections;
 import io.kvorum.client.http2.PemFiles;
 import io.kvorum.net.ServerUrl;
+import io.kvorum.net.UrlLists;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
@@ -58,7 +59,7 @@ public final class EndpointOptions {
 
     /** With passwords masked, for messages. */
     public List<String> urls() {
-        return urls.stream().map(ServerUrl::maskedEndpoint).toList();
+        return UrlLists.rejoined(urls).stream().map(ServerUrl::maskedEndpoint).toList();
     }
 
     public boolean hasCertificate() {
@@ -76,7 +77,7 @@ public final class EndpointOptions {
         login();
         if (addresses.isEmpty()) {
             boolean tlsFiles = caBundle != null || certificate != null;
-            var parsed = urls.stream()
+            var parsed = urls().stream()
                     .map(url -> io.kvorum.client.http2.Endpoint.of(url, tlsFiles || trustAll || !plain))
                     .toList();
             SslContext tls = parsed.stream().anyMatch(url -> url.secure()) ? tls() : null;

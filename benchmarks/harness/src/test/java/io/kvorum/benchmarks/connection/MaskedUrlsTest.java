@@ -12,4 +12,11 @@ final class MaskedUrlsTest {
                 CommandLine.populateCommand(new EndpointOptions(), "--endpoints=http://root:hunter2@a.test:1,b.test:2");
         assertThat(options.urls()).containsExactly("http://root:******@a.test:1", "b.test:2");
     }
+
+    @Test
+    void aPasswordMayContainCommas() {
+        EndpointOptions options = CommandLine.populateCommand(
+                new EndpointOptions(), "--endpoints=http://root:hun,ter,2@a.test:1,b.test:2");
+        assertThat(options.urls()).containsExactly("http://root:******@a.test:1", "b.test:2");
+    }
 }

@@ -1,4 +1,4 @@
-package io.kvorum.cli.text;
+package io.kvorum.net;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -167,6 +167,24 @@ final class WholeInputTest {
     }
 
     @Test
+    void aV2ConditionThatCannotBeSentIsRefused() {
+        v2("", "set", "/guarded", "old");
+
+        assertThat(List.of(
+                        v2("", "set", "--swap-with-value", "", "/guarded", "new"),
+                        v2("", "set", "--swap-with-index=-1", "/guarded", "new"),
+                        v2("", "rm", "--with-value=", "/guarded"),
+                        v2("", "rm", "--with-index=-1", "/guarded")))
+                .allSatisfy(result -> {
+                    assertThat(result.error()).contains("with-", "must not be");
+                    assertThat(result.status()).isOne();
+                });
+        assertThat(v2("", "set", "--swap-with-value=old", "--swap-with-index=0", "/guarded", "new")
+                        .out())
+                .isEqualTo("new\n");
+    }
+
+    @Test
     void aV2ProgramMayFollowTwoDashes(@TempDir Path directory) {
         v2("", "set", "/watched", "1");
         v2("", "set", "/watched", "2");

@@ -38,7 +38,7 @@ final class Keys {
                                 "ttl",
                                 ttl(),
                                 "prevValue",
-                                options.text("swap-with-value", ""),
+                                expectedValue("swap-with-value"),
                                 "prevIndex",
                                 index("swap-with-index")));
             }
@@ -114,7 +114,21 @@ final class Keys {
         return options.number("ttl") > 0 ? Long.toString(options.number("ttl")) : "";
     }
 
+    /** The v2 API cannot compare with an empty value, and omitting the condition would make the write unconditional. */
+    private String expectedValue(String flag) {
+        String value = options.text(flag, "");
+        if (value.isEmpty() && options.isGiven(flag)) {
+            throw new Failure(
+                    Failure.ERROR,
+                    " --" + flag + " must not be empty; to compare with an empty value, use the key's index");
+        }
+        return value;
+    }
+
     private String index(String flag) {
+        if (options.number(flag) < 0) {
+            throw new Failure(Failure.ERROR, " --" + flag + " must not be negative");
+        }
         return options.number(flag) > 0 ? Long.toString(options.number(flag)) : "";
     }
 
@@ -150,7 +164,7 @@ final class Keys {
                 "recursive",
                 options.isOn("recursive") ? "true" : "",
                 "prevValue",
-                options.text("with-value", ""),
+                expectedValue("with-value"),
                 "prevIndex",
                 index("with-index"));
         Event event = new Event(http.send("DELETE", key() + (query.isEmpty() ? "" : "?" + query), "", false));

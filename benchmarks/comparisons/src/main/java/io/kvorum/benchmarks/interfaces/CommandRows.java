@@ -113,8 +113,10 @@ public final class CommandRows {
         int keys = ctl.timer().pick(1, 10_000);
         String prefix = "undelete-" + store.newId() + "/";
         store.fill(prefix, keys, 0);
+        // The store has been compacted, so the command does not choose the revision itself.
+        long revision = store.revision();
         store.client().deleteUnder(prefix);
-        ctl.run("undelete", "--yes", prefix);
+        ctl.run("undelete", "--yes", "--revision=" + revision, prefix);
         expect("restored keys", (long) keys, store.client().count(prefix));
     }
 

@@ -42,7 +42,6 @@ public final class DiskUsage implements Action {
 
     @Override
     public void run(CommandLine line, Invocation invocation) {
-
         Failure.require(line.number("limit") > 0, "--limit must be positive");
         Failure.require(line.number("depth") >= 0 && line.number("depth") <= 16, "--depth must be between 0 and 16");
         ByteString prefix = Text.message(String.join("", line.words()));

@@ -34,7 +34,6 @@ public final class Shell implements Action {
 
     @Override
     public void run(CommandLine line, Invocation invocation) {
-
         Commands commands = new Commands(line, invocation);
         int status;
         try (ServerPool pool = new ServerPool()) {

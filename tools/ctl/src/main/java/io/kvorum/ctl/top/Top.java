@@ -53,7 +53,6 @@ public final class Top implements Action {
 
     @Override
     public void run(CommandLine line, Invocation invocation) {
-
         Variables.apply(line, invocation);
         ConnectionFlags flags = ConnectionFlags.of(line, invocation);
         Printer printer = Session.printer(line, invocation);

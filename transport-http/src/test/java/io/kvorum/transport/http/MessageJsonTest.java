@@ -38,10 +38,13 @@ class MessageJsonTest {
     private final MessageReader reader = new MessageReader(BytesForm.BASE64);
 
     @Test
-    void h22_nothingIsTheEmptyMessageAndOnlyTheFirstValueCounts() {
+    void h22_nothingIsTheEmptyMessageAndTrailingTextIsRefused() {
         assertThat(range("")).isEqualTo(RangeRequest.getDefaultInstance());
         assertThat(range(" \n\t")).isEqualTo(RangeRequest.getDefaultInstance());
-        assertThat(range("{\"limit\":1} {\"limit\":2} nonsense").getLimit()).isEqualTo(1);
+        assertThat(range("{\"limit\":1} \r\n").getLimit()).isEqualTo(1);
+        for (String rest : List.of(" {\"limit\":2}", "nonsense", ",\"key\":\"Zg==\"}", "}", "]", " 7", " null")) {
+            refused("{\"limit\":1}" + rest);
+        }
     }
 
     @Test
@@ -148,17 +151,14 @@ class MessageJsonTest {
     }
 
     @Test
-    void h26_enumsByNameOrNumberUnknownNamesIgnoredUnknownNumbersPassed() {
+    void h26_enumsByNameOrNumberAndUnknownOnesAreRefused() {
         assertThat(range("{\"sort_order\":\"DESCEND\"}").getSortOrder()).isEqualTo(RangeRequest.SortOrder.DESCEND);
         assertThat(range("{\"sort_order\":2}").getSortOrder()).isEqualTo(RangeRequest.SortOrder.DESCEND);
-        assertThat(range("{\"sort_order\":9}").getSortOrderValue()).isEqualTo(9);
-        assertThat(range("{\"sort_order\":\"SIDEWAYS\"}").getSortOrderValue()).isZero();
-        assertThat(range("{\"sort_order\":\"2\"}").getSortOrderValue())
-                .as("a name, though it looks like a number")
-                .isZero();
-        assertThat(read("{\"alarm\":99,\"action\":\"ACTIVATE\"}", AlarmRequest.getDefaultInstance())
-                        .getAlarmValue())
-                .isEqualTo(99);
+        refused("{\"sort_order\":9}");
+        refused("{\"sort_order\":\"SIDEWAYS\"}");
+        refused("{\"sort_order\":\"2\"}");
+        assertThatThrownBy(() -> read("{\"alarm\":99,\"action\":\"ACTIVATE\"}", AlarmRequest.getDefaultInstance()))
+                .isInstanceOf(JsonSyntaxException.class);
         refused("{\"sort_order\":true}");
         refused("{\"sort_order\":2147483648}");
         refused("{\"sort_order\":1.5}");

@@ -13,6 +13,7 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Base64;
 import java.util.Iterator;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -90,7 +91,8 @@ final class EarlierDirectoriesTest {
         String[] words = request.split(" ", 2);
         HttpRequest.Builder call = HttpRequest.newBuilder(URI.create(endpoint + words[0]));
         if (!token.isEmpty()) {
-            call.header("Authorization", token);
+            String basic = Base64.getEncoder().encodeToString("root:secret".getBytes(StandardCharsets.UTF_8));
+            call.header("Authorization", request.startsWith("/v2/") ? "Basic " + basic : token);
         }
         if (words.length == 2) {
             call.POST(BodyPublishers.ofString(words[1]));

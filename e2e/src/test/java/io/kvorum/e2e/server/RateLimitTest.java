@@ -129,9 +129,9 @@ final class RateLimitTest {
         Http.post(auth + "enable", "{}");
         String token =
                 Http.post(auth + "authenticate", login).body().replaceFirst(".*\"token\":\"([^\"]+)\".*\\s*", "$1");
-        send("PUT", endpoint + "/v2/auth/users/root", "{\"user\":\"root\",\"password\":\"secret\"}", "");
-        send("PUT", endpoint + "/v2/auth/enable", "", "");
         String basic = "Basic " + Base64.getEncoder().encodeToString("root:secret".getBytes(UTF_8));
+        send("PUT", endpoint + "/v2/auth/users/root", "{\"user\":\"root\",\"password\":\"secret\"}", basic);
+        send("PUT", endpoint + "/v2/auth/enable", "", basic);
 
         assertThat(putV2(endpoint, basic).statusCode()).isEqualTo(201);
         assertThat(putV2(endpoint, basic).body()).contains(REFUSAL);

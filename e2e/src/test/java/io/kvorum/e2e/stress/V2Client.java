@@ -9,6 +9,7 @@ import java.net.URLEncoder;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -74,6 +75,15 @@ final class V2Client implements Consumer<Client> {
     private static JsonObject send(Client client, String method, String path, int millis) {
         URI uri = URI.create(client.connection.member().endpoint() + "/v2/keys" + path);
         var request = HttpRequest.newBuilder(uri).method(method, HttpRequest.BodyPublishers.noBody());
+        client.run
+                .members
+                .cluster
+                .rootPassword()
+                .ifPresent(password -> request.header(
+                        "Authorization",
+                        "Basic "
+                                + Base64.getEncoder()
+                                        .encodeToString(("root:" + password).getBytes(StandardCharsets.UTF_8))));
         var exchange = client.run.members.http.sendAsync(request.build(), HttpResponse.BodyHandlers.ofString());
         String body = exchange.thenApply(HttpResponse::body)
                 .exceptionally(failure -> "")

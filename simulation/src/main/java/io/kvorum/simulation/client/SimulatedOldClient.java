@@ -3,6 +3,7 @@ package io.kvorum.simulation.client;
 import io.kvorum.api.Reply;
 import io.kvorum.api.RequestContext;
 import io.kvorum.api.v2.KeyAnswer;
+import io.kvorum.api.v2.KeyError;
 import io.kvorum.api.v2.KeysV2;
 import io.kvorum.api.v2pb.Action;
 import io.kvorum.api.v2pb.KeyWriteRequest;
@@ -102,7 +103,10 @@ public final class SimulatedOldClient extends SimulatedVisitor {
         int asked = life;
         return Reply.of(
                 answer -> {
-                    if (asked == life) {
+                    // The v2 API is closed while the run has authentication enabled.
+                    boolean closed =
+                            answer instanceof KeyAnswer.Refusal refusal && refusal.error() == KeyError.UNAUTHORIZED;
+                    if (asked == life && !closed) {
                         look.accept(answer);
                     }
                 },

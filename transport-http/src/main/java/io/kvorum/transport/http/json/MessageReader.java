@@ -8,7 +8,6 @@ import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.Descriptor;
-import com.google.protobuf.Descriptors.EnumDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.OneofDescriptor;
 import com.google.protobuf.Message;
@@ -26,7 +25,6 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -64,7 +62,8 @@ public final class MessageReader {
                     .build())
             .build();
 
-    private final Map<Descriptor, Map<String, FieldDescriptor>> names = new ConcurrentHashMap<>();
+    private final Map<Descriptor, Spellings<FieldDescriptor>> names = new ConcurrentHashMap<>();
+    private final JsonEnums enums = new JsonEnums();
     private final BytesForm form;
 
     public MessageReader(BytesForm form) {
@@ -72,7 +71,7 @@ public final class MessageReader {
     }
 
     /**
-     * Reads the first value of a text; what follows is ignored, and no value at all is the empty message (H22).
+     * Reads the only value of a text; no value at all is the empty message (H22).
      *
      * @param memory pays for messages that are much larger than their text
      * @throws JsonSyntaxException if the text does not describe such a message
@@ -109,6 +108,9 @@ public final class MessageReader {
                 reading.message(builder, DEPTH_MAX);
                 values.add((Q) builder.build());
             }
+            if (values.size() == valuesMax && in.nextToken() != null) {
+                throw JsonSyntaxException.at(in, "unexpected text after the request");
+            }
             if (release) {
                 reading.release();
             }
@@ -134,13 +136,8 @@ public final class MessageReader {
     }
 
     /** Names in the message's own spelling and in the camel case that JSON has for it (H23). */
-    private static Map<String, FieldDescriptor> fieldNames(Descriptor message) {
-        Map<String, FieldDescriptor> fields = new HashMap<>();
-        for (FieldDescriptor field : message.getFields()) {
-            fields.put(field.getName(), field);
-            fields.put(field.getJsonName(), field);
-        }
-        return fields;
+    private static Spellings<FieldDescriptor> fieldNames(Descriptor message) {
+        return new Spellings<>(message.getFields(), field -> List.of(field.getName(), field.getJsonName()));
     }
 
     static String shortened(String text) {
@@ -222,12 +219,12 @@ public final class MessageReader {
         private void members(Message.Builder builder, int depthLeft) throws IOException {
             enter(depthLeft);
             require(JsonToken.START_OBJECT, "{");
-            Map<String, FieldDescriptor> fields =
+            Spellings<FieldDescriptor> fields =
                     names.computeIfAbsent(builder.getDescriptorForType(), MessageReader::fieldNames);
             Set<Object> seen = new HashSet<>();
             while (in.nextToken() != JsonToken.END_OBJECT) {
                 String name = in.currentName();
-                FieldDescriptor field = fields.get(name);
+                FieldDescriptor field = fields.find(name, in);
                 if (field == null) {
                     in.nextToken();
                     skip(depthLeft);
@@ -380,7 +377,7 @@ public final class MessageReader {
                 case ENUM ->
                     in.currentToken() == JsonToken.VALUE_NULL && WellKnownType.hasNull(field)
                             ? field.getEnumType().findValueByNumber(0)
-                            : enumValue(field.getEnumType());
+                            : enums.read(in, field.getEnumType());
                 case INT -> (int) JsonInteger.read(in, field, 32);
                 case LONG -> JsonInteger.read(in, field, 64);
                 case FLOAT -> (float) JsonFloat.read(in, FLOAT_MAX);
@@ -391,14 +388,6 @@ public final class MessageReader {
         private String string() throws IOException {
             require(JsonToken.VALUE_STRING, "a string");
             return in.getText();
-        }
-
-        /** A name or a number; an unknown name is ignored, an unknown number passes (H26). */
-        private Object enumValue(EnumDescriptor kind) throws IOException {
-            if (in.currentToken() == JsonToken.VALUE_STRING) {
-                return kind.findValueByName(in.getText());
-            }
-            return kind.findValueByNumberCreatingIfUnknown((int) JsonInteger.read(in, true, 32));
         }
 
         private ByteString bytes(FieldDescriptor field) throws IOException {

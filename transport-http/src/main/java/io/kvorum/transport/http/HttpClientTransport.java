@@ -12,6 +12,7 @@ import io.kvorum.transport.http.exchange.HttpHandler;
 import io.kvorum.transport.http.exchange.HttpLosses;
 import io.kvorum.transport.http.exchange.HttpServing;
 import io.kvorum.transport.http.exchange.HttpSettings;
+import io.kvorum.transport.http.exchange.OriginPolicy;
 import io.kvorum.transport.http.gateway.Gateway;
 import io.kvorum.transport.http.openapi.OpenApiPage;
 import io.kvorum.transport.http.page.HealthChecks;
@@ -142,8 +143,9 @@ final class HttpClientTransport implements ClientTransport {
         }
         if (settings.oldApi()) {
             V2Pages v2 = new V2Pages(services, runtime.clock()::wallMilliseconds);
-            router.pages(v2.pages());
-            v2.trees().forEach(router::tree);
+            OriginPolicy policy = settings.originPolicy();
+            v2.pages().forEach((path, page) -> router.page(path, policy.guardingLoopback(page)));
+            v2.trees().forEach((path, tree) -> router.tree(path, policy.guardingLoopback(tree)));
         }
         if (gateway != null) {
             gateway.plainRoutes().forEach(router::pluginPage);

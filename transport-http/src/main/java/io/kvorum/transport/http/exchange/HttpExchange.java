@@ -159,6 +159,12 @@ public final class HttpExchange {
         return peer;
     }
 
+    /** Whether the client has connected to a loopback address. */
+    boolean isOnLoopback() {
+        return output.localAddress() instanceof InetSocketAddress local
+                && local.getAddress().isLoopbackAddress();
+    }
+
     /** Whether the request came by TLS, and who the client is then. */
     public ConnectionSecurity security() {
         return security;

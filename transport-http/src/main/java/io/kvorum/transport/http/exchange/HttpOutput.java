@@ -17,6 +17,7 @@ import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.LastHttpContent;
+import java.net.SocketAddress;
 
 /**
  * Where the answer to one request goes: {@link #whole} at once, or {@link #begin}, any number of {@link #part}s and
@@ -158,6 +159,10 @@ public final class HttpOutput {
 
     boolean isOpen() {
         return context.channel().isActive();
+    }
+
+    SocketAddress localAddress() {
+        return context.channel().localAddress();
     }
 
     /** Whether the client keeps up; false for ever when it has gone. */

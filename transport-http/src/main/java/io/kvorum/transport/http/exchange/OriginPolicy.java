@@ -11,13 +11,16 @@ import java.util.stream.Stream;
 
 /**
  * Decides which requests of browsers are executed (H80): those of the member's own pages, and of the origins in {@code cors}. Other
- * clients are not restricted. Immutable.
+ * clients are restricted only by {@link #guardingLoopback}. Immutable.
  */
 public final class OriginPolicy {
     private static final String REFUSAL =
             "the member does not serve web pages of this origin or host name; open it by its IP address or"
                     + " an advertised client URL, or add the page's origin to --cors";
 
+    private static final String LOOPBACK_REFUSAL =
+            "the member does not serve the v2 API under this host name on a loopback address; use an IP address,"
+                    + " localhost or an advertised client URL, or add the name to --host-whitelist, as in '*,NAME'";
     private static final String FETCH_SITE = "sec-fetch-site";
 
     private final Set<String> origins;
@@ -35,15 +38,43 @@ public final class OriginPolicy {
     public boolean refuses(HttpExchange exchange) {
         boolean refused = !allows(exchange.headers(), exchange.security().encrypted());
         if (refused) {
-            exchange.answer(output -> {
-                output.closeAfterwards(); // The body of a streaming call has not been read.
-                output.whole(HttpAnswer.error(HttpStatus.FORBIDDEN, REFUSAL));
-            });
+            refuse(exchange, REFUSAL);
         }
         return refused;
     }
 
+    /**
+     * Protects a handler that returns keys for a GET. A page can hide its user agent, so on a loopback address, which relies on being
+     * private, every client is checked like a browser.
+     */
+    public HttpHandler guardingLoopback(HttpHandler handler) {
+        return exchange -> {
+            // A browser always sends a host name.
+            boolean mayBeLocalPage = exchange.isOnLoopback()
+                    && !exchange.headers().get(HttpHeaderNames.HOST, "").isEmpty();
+            if (!mayBeLocalPage
+                    || allows(exchange.headers(), exchange.security().encrypted(), true)) {
+                handler.handle(exchange);
+            } else {
+                refuse(exchange, LOOPBACK_REFUSAL);
+            }
+        };
+    }
+
+    private static void refuse(HttpExchange exchange, String reason) {
+        exchange.answer(output -> {
+            output.closeAfterwards(); // The body of a streaming call has not been read.
+            output.whole(HttpAnswer.error(HttpStatus.FORBIDDEN, reason));
+        });
+    }
+
     public boolean allows(HttpHeaders headers, boolean encrypted) {
+        // Every current browser has "Gecko" in its user agent.
+        return allows(
+                headers, encrypted, headers.get(HttpHeaderNames.USER_AGENT, "").contains("Gecko"));
+    }
+
+    private boolean allows(HttpHeaders headers, boolean encrypted, boolean mayBeBrowser) {
         String origin = headers.get(HttpHeaderNames.ORIGIN);
         if (origins.contains(HttpSettings.ALL) || origin != null && origins.contains(origin)) {
             return true;
@@ -53,11 +84,8 @@ public final class OriginPolicy {
         // loopback names.
         String site = headers.get(FETCH_SITE);
         if (origin == null) {
-            // A page's GET for its own origin has no such header. Every current browser has "Gecko" in its user agent.
-            return !headers.get(HttpHeaderNames.USER_AGENT, "").contains("Gecko")
-                    || encrypted
-                    || site != null
-                    || cannotBeRebound(host);
+            // A page's GET for its own origin has no such header.
+            return !mayBeBrowser || encrypted || site != null || cannotBeRebound(host);
         }
         boolean sameHost = authority(origin).equalsIgnoreCase(host);
         boolean securePage = origin.startsWith("https://");

@@ -1,13 +1,12 @@
 package io.kvorum.audit;
 
 import io.kvorum.api.json.JsonLine;
+import io.kvorum.host.LogFiles;
 import io.kvorum.spi.ComponentException;
 import io.kvorum.spi.runtime.Metrics;
 import io.kvorum.spi.runtime.NodeRuntime;
 import io.kvorum.spi.runtime.Signal;
-import io.kvorum.spi.volume.Volume;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
@@ -55,18 +54,17 @@ final class AuditLog implements AutoCloseable {
     }
 
     /**
-     * Opens the file, which nobody but its owner may read if it is new.
+     * Opens the file, with the mode that {@link LogFiles} gives it.
      *
      * @throws ComponentException if it cannot be written
      */
     static AuditLog open(Path path, NodeRuntime runtime) {
         try {
-            if (!Volume.local().exists(path)) {
-                Volume.local().open(path, Volume.Mode.CREATE).close();
-            }
+            LogFiles.prepare(path);
             // Not a VolumeFile: the path may be a pipe, or a file that logrotate truncates.
-            return new AuditLog(path, FileChannel.open(path, StandardOpenOption.APPEND), runtime);
-        } catch (IOException | UncheckedIOException failure) {
+            return new AuditLog(
+                    path, FileChannel.open(path, StandardOpenOption.CREATE, StandardOpenOption.APPEND), runtime);
+        } catch (IOException failure) {
             throw new ComponentException("cannot write the audit log " + path + " (--audit-log): " + failure, failure);
         }
     }

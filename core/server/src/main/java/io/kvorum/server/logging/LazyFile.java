@@ -1,5 +1,6 @@
 package io.kvorum.server.logging;
 
+import io.kvorum.host.LogFiles;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -23,6 +24,11 @@ final class LazyFile extends OutputStream {
         this.path = path;
     }
 
+    static OutputStream openNow(Path path) throws IOException {
+        LogFiles.prepare(path);
+        return Files.newOutputStream(path, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+    }
+
     /** Returns the directory in which a missing file would be created. The path may be a dangling link, but not a loop. */
     private static Path directoryOf(Path missing) throws IOException {
         Path target = missing.toAbsolutePath();
@@ -41,7 +47,7 @@ final class LazyFile extends OutputStream {
     public void write(byte[] bytes, int offset, int length) throws IOException {
         if (file == null) {
             try {
-                file = Files.newOutputStream(path, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+                file = openNow(path);
             } catch (IOException reportedByTheStart) {
                 file = new StandardStream(System.err);
             }

@@ -10,9 +10,7 @@ import io.kvorum.spi.ComponentException;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -105,10 +103,7 @@ public final class LogSetup {
             case "stdout" -> new StandardStream(System.out);
             default -> {
                 try {
-                    yield lazily
-                            ? new LazyFile(Path.of(name))
-                            : Files.newOutputStream(
-                                    Path.of(name), StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+                    yield lazily ? new LazyFile(Path.of(name)) : LazyFile.openNow(Path.of(name));
                 } catch (IOException failure) {
                     throw new ComponentException("cannot log to " + name + " (--log-outputs): " + failure, failure);
                 }

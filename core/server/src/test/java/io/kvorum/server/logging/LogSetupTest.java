@@ -10,6 +10,7 @@ import io.kvorum.spi.ComponentException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +20,8 @@ import java.util.logging.Logger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -186,6 +189,32 @@ final class LogSetupTest {
                     .as("%s through %s", name, api)
                     .containsExactly(levels.split(" "));
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "false, , rw-------",
+        "true, , rw-------",
+        "false, rw-r--r--, rw-------",
+        "true, rw-r--r--, rw-------",
+        "false, rw-r-----, rw-r-----"
+    })
+    @DisabledOnOs(OS.WINDOWS)
+    void otherUsersCannotReadALogFile(boolean lazily, String before, String after) throws IOException {
+        Path file = directory.resolve("kvorum.log");
+        if (before != null) {
+            Files.setPosixFilePermissions(Files.writeString(file, "old\n"), PosixFilePermissions.fromString(before));
+        }
+
+        LogSetup.apply("info", Map.of(), true, file.toString(), lazily);
+        LoggerFactory.getLogger("io.kvorum.Example").warn("a key name");
+        LogOutputs.drain();
+
+        assertThat(Files.readString(file))
+                .startsWith(before == null ? "{" : "old")
+                .contains("a key name");
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
+                .isEqualTo(after);
     }
 
     @Test

@@ -5,6 +5,7 @@ import io.kvorum.api.etcdserverpb.AlarmRequest;
 import io.kvorum.api.etcdserverpb.AlarmResponse;
 import io.kvorum.engine.config.JoinPolicy;
 import io.kvorum.engine.config.JoinSecret;
+import io.kvorum.engine.config.PeerTrust;
 import io.kvorum.engine.join.LocalData;
 import io.kvorum.simulation.invariant.Limit;
 import io.kvorum.simulation.node.Divergence;
@@ -74,7 +75,7 @@ final class SelfHealing {
     static JoinPolicy drawPolicy(RandomGenerator random) {
         Duration backoff = Duration.ofSeconds(random.nextInt(8) == 0 ? 10 : random.nextInt(2));
         return new JoinPolicy(
-                true, Optional.of(new JoinSecret("simulated join secret")), false, PROMOTION_DELAY, backoff);
+                true, Optional.of(new JoinSecret("simulated join secret")), PeerTrust.ANYONE, PROMOTION_DELAY, backoff);
     }
 
     Hosts hosts() {

@@ -273,7 +273,7 @@ public final class Engine {
     }
 
     private Joins openJoins(Consensus consensus, ReadGate gate, CorruptionChecks corruption) {
-        JoinContext context = peerServices.joinContext(consensus);
+        JoinContext context = peerServices.joinContext(consensus, this::hasAuthentication);
         Joins joins = peerServices.openJoins(context, gate);
         components.add(joins);
         promoted = joins.promoted();
@@ -281,6 +281,10 @@ public final class Engine {
         ready.thenRun(
                 new CorruptionRecovery(context, core.leader, peers, corruption, core.proposals, core.progress)::start);
         return joins;
+    }
+
+    private boolean hasAuthentication() {
+        return core.callers.areAsked() || core.state.usersV2().areAsked();
     }
 
     private CompletionStage<Void> caughtUp(ReadGate gate, CorruptionChecks corruption) {
@@ -375,7 +379,7 @@ public final class Engine {
     /** The name of the user who makes a call; empty while users are off, or if the call says none that is true. Any thread. */
     public String userOf(RequestContext context) {
         return context.userV2()
-                .map(user -> core.state.usersV2().areAsked() ? user : "")
+                .map(user -> hasAuthentication() ? user : "")
                 .orElseGet(() -> core.callers.nameOf(context));
     }
 

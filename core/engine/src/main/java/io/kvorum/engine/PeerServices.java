@@ -28,6 +28,7 @@ import io.kvorum.spi.runtime.NodeRuntime;
 import io.kvorum.state.cluster.ClusterState;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /** What members ask one another besides consensus, each on a channel of its own. */
@@ -72,8 +73,8 @@ final class PeerServices implements Component {
         leaderChanges.start(consensus, gate);
     }
 
-    JoinContext joinContext(Consensus consensus) {
-        return new JoinContext(config, runtime, applyLane, cluster, consensus, leaderChanges);
+    JoinContext joinContext(Consensus consensus, BooleanSupplier authEnabled) {
+        return new JoinContext(config, runtime, applyLane, cluster, consensus, leaderChanges, authEnabled);
     }
 
     /** Accepts join requests from now on. Once, before the peers start. */

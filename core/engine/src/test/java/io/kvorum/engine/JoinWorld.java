@@ -3,6 +3,7 @@ package io.kvorum.engine;
 import io.kvorum.engine.config.EngineConfig;
 import io.kvorum.engine.config.JoinPolicy;
 import io.kvorum.engine.config.JoinSecret;
+import io.kvorum.engine.config.PeerTrust;
 import io.kvorum.engine.config.Reconfiguration;
 import io.kvorum.engine.join.Applicant;
 import io.kvorum.engine.join.Application;
@@ -62,8 +63,12 @@ final class JoinWorld {
     }
 
     static JoinPolicy policy(Optional<String> secret, boolean peersVerified) {
+        return policy(secret, peersVerified ? PeerTrust.MEMBERS_ONLY : PeerTrust.ANYONE);
+    }
+
+    static JoinPolicy policy(Optional<String> secret, PeerTrust peerTrust) {
         return new JoinPolicy(
-                true, secret.map(JoinSecret::new), peersVerified, Duration.ofSeconds(5), Duration.ofMinutes(2));
+                true, secret.map(JoinSecret::new), peerTrust, Duration.ofSeconds(5), Duration.ofMinutes(2));
     }
 
     EngineConfig configure(EngineConfig config) {

@@ -11,6 +11,7 @@ import io.kvorum.api.etcdserverpb.MemberRemoveRequest;
 import io.kvorum.engine.JoinWorld.Host;
 import io.kvorum.engine.cluster.MembersProtocol;
 import io.kvorum.engine.config.JoinSecret;
+import io.kvorum.engine.config.PeerTrust;
 import io.kvorum.engine.join.Application;
 import io.kvorum.engine.join.Decision;
 import io.kvorum.engine.join.JoinIds;
@@ -227,6 +228,37 @@ class JoinsTest {
 
         JoinWorld open = new JoinWorld(3, 3, JoinWorld.policy(Optional.empty(), false));
         assertRefused(open, open.joiner(4, SECRET, true, EMPTY), "does not verify peer certificates");
+    }
+
+    private static JoinWorld withAuthentication(Optional<String> secret, PeerTrust trust) {
+        JoinWorld cluster = new JoinWorld(3, 3, JoinWorld.policy(secret, trust));
+        new UsersWorld(cluster.world).enable();
+        return cluster;
+    }
+
+    @Test
+    void aClientsCertificateIsEnoughToJoinOnlyWithoutAuthentication() {
+        JoinWorld cluster = new JoinWorld(3, 3, JoinWorld.policy(Optional.empty(), PeerTrust.CLIENTS_TOO));
+        MemberId joined = cluster.enter(cluster.joiner(4, Optional.empty(), false, EMPTY));
+        cluster.world.run(PROMOTION);
+        new UsersWorld(cluster.world).enable();
+
+        assertRefused(cluster, cluster.joiner(5, Optional.empty(), true, EMPTY), "also issues client certificates");
+
+        MemberId replacement = cluster.enter(cluster.wipe(3));
+        cluster.world.run(PROMOTION);
+        assertThat(cluster.membership().voters()).containsExactlyInAnyOrder(id(1), id(2), joined, replacement);
+    }
+
+    @Test
+    void withAuthenticationTheSecretOrAMembersCertificateIsEnoughToJoin() {
+        JoinWorld bySecret = withAuthentication(SECRET, PeerTrust.CLIENTS_TOO);
+        assertThat(JoinIds.purposeOf(bySecret.admitted(bySecret.joiner(4, SECRET, false, EMPTY))))
+                .contains(JoinIds.Purpose.JOIN);
+
+        JoinWorld byName = withAuthentication(Optional.empty(), PeerTrust.MEMBERS_ONLY);
+        assertThat(JoinIds.purposeOf(byName.admitted(byName.joiner(4, Optional.empty(), false, EMPTY))))
+                .contains(JoinIds.Purpose.JOIN);
     }
 
     @Test

@@ -195,6 +195,35 @@ final class AutomaticMembershipTest {
     }
 
     @Test
+    void withAuthenticationACertificateOfTheClientsCaIsNotEnoughToJoin() throws IOException {
+        TestAuthority authority = new TestAuthority("clients and peers");
+        Path bundle = authority.own().writeCertificate(directory.resolve("ca.pem"));
+        Path password = Files.writeString(directory.resolve("password"), "secret");
+        BiConsumer<String, Kvorum.Builder> oneCa = (name, builder) -> {
+            IssuedCertificate issued = authority.issue(name, "127.0.0.1");
+            Path certificate = issued.writeCertificate(directory.resolve(name + ".pem"));
+            Path key = issued.writeKey(directory.resolve(name + ".key"));
+            for (String side : List.of("", "peer-")) {
+                builder.setting(side + "trusted-ca-file", bundle.toString())
+                        .setting(side + "cert-file", certificate.toString())
+                        .setting(side + "key-file", key.toString());
+            }
+            builder.setting("listen-client-urls", "https://127.0.0.1:0")
+                    .setting("auth-root-password-file", password.toString());
+        };
+        try (EmbeddedMembers cluster = new EmbeddedMembers(directory, "https", List.of("a"), oneCa)) {
+            cluster.start("a");
+            cluster.launch("b", cluster.builder("b").setting("join", cluster.url("a")));
+            assertThatThrownBy(() -> cluster.member("b")).hasStackTraceContaining("also issues client certificates");
+
+            cluster.stop("a");
+            cluster.launch("a", cluster.builder("a").setting("peer-cert-allowed-cn", "a,b"));
+            cluster.launch("b", cluster.builder("b").setting("join", cluster.url("a")));
+            assertThat(cluster.member("b").clientEndpoint()).startsWith("https://");
+        }
+    }
+
+    @Test
     void unusableSettingsAreRefusedAtStartup() {
         Kvorum.Builder ratis = Kvorum.embedded().dataDirectory(directory).setting("consensus", "ratis");
         ChosenParts.pluginFolder("consensus", "ratis")

@@ -3,6 +3,7 @@ package io.kvorum.engine.join;
 import io.kvorum.api.etcdserverpb.Member;
 import io.kvorum.engine.config.EngineConfig;
 import io.kvorum.engine.config.JoinPolicy;
+import io.kvorum.engine.config.PeerTrust;
 import io.kvorum.engine.membership.LeaderChanges;
 import io.kvorum.spi.MemberId;
 import io.kvorum.spi.consensus.Consensus;
@@ -12,11 +13,13 @@ import io.kvorum.spi.runtime.NodeRuntime;
 import io.kvorum.state.cluster.ClusterState;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /**
  * The dependencies of a running member's side of the join protocol.
  *
  * @param lane the apply lane
+ * @param authEnabled whether v3 or v2 authentication is enabled, as far as this member has applied
  */
 public record JoinContext(
         EngineConfig config,
@@ -24,10 +27,16 @@ public record JoinContext(
         Lane lane,
         ClusterState cluster,
         Consensus consensus,
-        LeaderChanges changes) {
+        LeaderChanges changes,
+        BooleanSupplier authEnabled) {
 
     JoinPolicy policy() {
         return config.reconfiguration().join();
+    }
+
+    /** Whether the peer port accepts the certificates of users who may not read all data. */
+    boolean acceptsUsersAsPeers() {
+        return policy().peerTrust() == PeerTrust.CLIENTS_TOO && authEnabled.getAsBoolean();
     }
 
     MemberId self() {

@@ -4,6 +4,7 @@ import io.kvorum.api.error.KvorumException;
 import io.kvorum.api.etcdserverpb.Member;
 import io.kvorum.engine.cluster.MembersProtocol;
 import io.kvorum.engine.config.JoinPolicy;
+import io.kvorum.engine.config.PeerTrust;
 import io.kvorum.engine.join.JoinMessage.Declined;
 import io.kvorum.engine.join.JoinMessage.Reason;
 import io.kvorum.engine.join.JoinMessage.Request;
@@ -141,10 +142,15 @@ final class JoinRequests {
                     ? Optional.empty()
                     : Optional.of("the join secret is missing or wrong; set the same --join-secret on all members");
         }
-        return policy.peersVerified()
-                ? Optional.empty()
-                : Optional.of("it has no join secret and does not verify peer certificates; set --join-secret on all"
-                        + " members, or use only https peer URLs with --peer-trusted-ca-file");
+        if (policy.peerTrust() == PeerTrust.ANYONE) {
+            return Optional.of("it has no join secret and does not verify peer certificates; set --join-secret on all"
+                    + " members, or use only https peer URLs with --peer-trusted-ca-file");
+        }
+        return context.acceptsUsersAsPeers()
+                ? Optional.of(
+                        "authentication is enabled, and the peer CA also issues client certificates; on all members,"
+                                + " set --peer-cert-allowed-cn, --peer-cert-allowed-hostname or --join-secret")
+                : Optional.empty();
     }
 
     private static Optional<String> conflict(ClusterView view, Request request) {

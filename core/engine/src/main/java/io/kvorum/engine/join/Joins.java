@@ -10,14 +10,19 @@ import io.kvorum.spi.Bytes;
 import io.kvorum.spi.peer.PeerTransport;
 import io.kvorum.spi.runtime.Metrics;
 import io.kvorum.state.cluster.ClusterView;
+import io.kvorum.state.mvcc.key.RevisionChanges;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** A running member's side of automatic joins and replacements. Runs on the apply lane, unless a method says otherwise. */
 public final class Joins implements Component {
+    private static final Logger LOG = LoggerFactory.getLogger(Joins.class);
 
     private final JoinContext context;
     private final ReplacementHistory history;
@@ -28,6 +33,8 @@ public final class Joins implements Component {
 
     /** Null until the member has caught up, so that replayed replacements do not count as recent. */
     private @Nullable ClusterView previous;
+
+    private boolean warned;
 
     public Joins(JoinContext context, PeerTransport peers, ReadGate gate) {
         this.context = context;
@@ -92,6 +99,15 @@ public final class Joins implements Component {
             response.complete(new Declined(Reason.NOT_LEADER, ""));
         }
         return Optional.of(response.thenApply(JoinCodec::encode));
+    }
+
+    @Override
+    public void onApplied(List<RevisionChanges> changes) {
+        if (!warned && context.acceptsUsersAsPeers()) {
+            warned = true;
+            LOG.warn("the peer port accepts the certificates of clients, which can bypass authentication there;"
+                    + " set --peer-cert-allowed-cn or --peer-cert-allowed-hostname, or use a separate peer CA");
+        }
     }
 
     @Override

@@ -6,9 +6,6 @@ import io.kvorum.host.FileText;
 import io.kvorum.server.config.Configuration.ChosenParts;
 import io.kvorum.server.config.setting.ClusterSettings;
 import io.kvorum.server.config.setting.JoinSettings;
-import io.kvorum.server.config.setting.MemberSettings;
-import io.kvorum.server.config.setting.TransportSecurity;
-import io.kvorum.server.config.setting.UrlList;
 import io.kvorum.server.config.source.Findings;
 import io.kvorum.spi.ComponentException;
 import io.kvorum.spi.config.Config;
@@ -48,15 +45,12 @@ public record JoinOptions(Config values, ChosenParts parts) {
         return autoRejoin() || !joinUrls().isEmpty();
     }
 
-    /** Reads the secret's file. The flags show whether peers are verified, because a transport that ignores them does not start. */
+    /** Reads the secret's file and the CA bundles. */
     public JoinPolicy policy() {
-        boolean peersVerified = !values.get(TransportSecurity.PEERS.authorities())
-                        .isEmpty()
-                && values.get(MemberSettings.LISTEN_PEER_URLS).urls().stream().allMatch(UrlList::isSecure);
         return new JoinPolicy(
                 autoRejoin(),
                 secret(),
-                peersVerified,
+                new PeerTrustRule(values).decide(),
                 values.get(JoinSettings.PROMOTION_DELAY),
                 values.get(JoinSettings.REJOIN_BACKOFF));
     }

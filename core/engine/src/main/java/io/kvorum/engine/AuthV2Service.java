@@ -6,12 +6,14 @@ import io.kvorum.api.v2.AuthAnswer;
 import io.kvorum.api.v2.AuthV2;
 import io.kvorum.api.v2.AuthView;
 import io.kvorum.api.v2pb.AuthChangeRequest;
+import io.kvorum.api.v2pb.RoleRequest;
 import io.kvorum.engine.admission.Proposals;
 import io.kvorum.engine.auth.Passwords;
 import io.kvorum.engine.call.MemberCondition;
 import io.kvorum.engine.v2.auth.Authorization;
 import io.kvorum.state.access.Caller;
 import io.kvorum.state.command.Operations;
+import io.kvorum.state.v2.auth.AuthState;
 import java.util.Optional;
 
 /** Users and roles of the v2 API. */
@@ -49,6 +51,19 @@ record AuthV2Service(MemberCondition member, Proposals proposals, Passwords pass
 
     private void changePermitted(RequestContext context, AuthChangeRequest request, Reply<AuthAnswer> reply) {
         if (!member.servesV2(reply)) {
+            return;
+        }
+        if (request.getEnable() && authorization.isClosed()) {
+            // Enabling would create a missing role "guest" with access to all keys. An existing role refuses this.
+            AuthChangeRequest emptyGuest = AuthChangeRequest.newBuilder()
+                    .setPutRole(RoleRequest.newBuilder().setRole(AuthState.GUEST))
+                    .build();
+            Reply<AuthAnswer> enable = Reply.of(
+                    ignored -> context.homeExecutor()
+                            .execute(() -> proposals.propose(
+                                    context, Caller.INTERNAL, Operations.V2_AUTH_CHANGE, request, reply)),
+                    reply::fail);
+            proposals.propose(context, Caller.INTERNAL, Operations.V2_AUTH_CHANGE, emptyGuest, enable);
             return;
         }
         String password = request.getPutUser().getPassword();

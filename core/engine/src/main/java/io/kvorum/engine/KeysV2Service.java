@@ -32,6 +32,10 @@ final class KeysV2Service implements KeysV2 {
     /** As etcd words it. */
     private static final String REFUSAL = "Insufficient credentials";
 
+    private static final String CLOSED =
+            REFUSAL + ": v3 authentication is enabled, so root must set up the users of the"
+                    + " v2 API; see 'Users of the v2 API' in docs/security.md";
+
     private final MemberCondition member;
     private final Authorization authorization;
     private final Proposals proposals;
@@ -118,7 +122,8 @@ final class KeysV2Service implements KeysV2 {
                             if (allowed) {
                                 permitted.run();
                             } else {
-                                refusal.complete(new KeyAnswer.Refusal(KeyError.UNAUTHORIZED, REFUSAL, 0));
+                                refusal.complete(new KeyAnswer.Refusal(
+                                        KeyError.UNAUTHORIZED, authorization.isClosed() ? CLOSED : REFUSAL, 0));
                             }
                         },
                         refusal::fail));
@@ -142,9 +147,10 @@ final class KeysV2Service implements KeysV2 {
                     sink.complete();
                 },
                 sink::fail);
+        Sink<KeyAnswer> guarded = authorization.guard(sink);
         judge(context, new AuthV2.KeyUse(request.path(), false, request.recursive()), refusal, () -> {
             if (member.servesV2(Refusals.of(sink))) {
-                waiters.await(context, request, sink);
+                waiters.await(context, request, guarded);
             }
         });
     }

@@ -47,6 +47,7 @@ import io.kvorum.engine.usage.LoadSampler;
 import io.kvorum.engine.usage.UsageService;
 import io.kvorum.engine.v2.Waiters;
 import io.kvorum.engine.v2.auth.Authorization;
+import io.kvorum.engine.v2.auth.V3Authentication;
 import io.kvorum.engine.watch.WatchHub;
 import io.kvorum.spi.consensus.Consensus;
 import io.kvorum.state.cluster.ClusterState;
@@ -135,7 +136,9 @@ record ServiceWiring(
 
     /** Adds the services that have no RPCs. */
     Consumer<Services.Builder> servicesWithoutRpcs(Passwords passwords) {
-        Authorization usersV2 = new Authorization(core.state.usersV2(), passwords);
+        V3Authentication v3 = new V3Authentication(
+                core.state.users()::published, core.config.authentication().byCertificate());
+        Authorization usersV2 = new Authorization(core.state.usersV2(), v3, passwords);
         NodeHealth health = new NodeHealthService(
                 core.config, cluster(), core.leader, core.callers::areAsked, core.peers, core.progress, core.space);
         KeysV2 keysV2 = keysV2(usersV2);

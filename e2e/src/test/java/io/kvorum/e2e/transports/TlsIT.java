@@ -181,6 +181,14 @@ public class TlsIT {
                     .as(page)
                     .isEqualTo("200");
         }
+        assertThat(curl(url + "/v2/keys/").output()).contains("root must set up the users of the v2 API");
+        assertThat(etcdctl("alice", "--user=root:secret", "user", "add", "alice", "--no-password")
+                        .status())
+                .isZero();
+        assertThat(etcdctl("alice", "--user=root:secret", "user", "grant-role", "alice", "root")
+                        .status())
+                .isZero();
+        assertThat(curl(url + "/v2/keys/").output()).startsWith("{\"action\":\"get\"");
     }
 
     @Test
@@ -204,6 +212,7 @@ public class TlsIT {
                 .contains("\"token\":");
         assertThat(curl("--data", "{\"key\": \"YQ==\"}", url + "kv/range").output())
                 .contains("user name is empty");
+        assertThat(curl(url.replace("/v3/", "/v2/keys/")).output()).contains("Insufficient credentials");
     }
 
     @Test

@@ -125,7 +125,7 @@ public final class KnownCaller {
         return context instanceof Carrier carrier ? carrier.knownCaller() : null;
     }
 
-    static boolean isService(String user) {
+    public static boolean isService(String user) {
         return user.startsWith(SERVICE_PREFIX);
     }
 

@@ -3,9 +3,11 @@ package io.kvorum.engine.v2.auth;
 import io.kvorum.api.CommonName;
 import io.kvorum.api.Reply;
 import io.kvorum.api.RequestContext;
+import io.kvorum.api.Sink;
 import io.kvorum.api.v2.AuthV2.KeyUse;
 import io.kvorum.api.v2.AuthV2.Login;
 import io.kvorum.api.v2.AuthView;
+import io.kvorum.api.v2.KeyAnswer;
 import io.kvorum.api.v2pb.StoredRole;
 import io.kvorum.api.v2pb.StoredUser;
 import io.kvorum.engine.auth.KnownPasswords;
@@ -22,10 +24,12 @@ public final class Authorization {
     private static final String REST = "*";
 
     private final AuthV2Part users;
+    private final V3Authentication v3;
     private final KnownPasswords passwords;
 
-    public Authorization(AuthV2Part users, Passwords passwords) {
+    public Authorization(AuthV2Part users, V3Authentication v3, Passwords passwords) {
         this.users = users;
+        this.v3 = v3;
         this.passwords = new KnownPasswords(passwords);
     }
 
@@ -42,7 +46,7 @@ public final class Authorization {
     public void mayUse(RequestContext context, Optional<Login> login, KeyUse use, Reply<Boolean> reply) {
         AuthState state = users.published();
         if (!state.enabled()) {
-            reply.complete(true);
+            judgeWithoutUsers(context, login, reply);
         } else if (login.isEmpty() && named(context).isEmpty()) {
             StoredRole guest = state.role(AuthState.GUEST);
             reply.complete(guest != null && allows(guest, new KeyUse(use.key(), use.write(), false)));
@@ -57,8 +61,28 @@ public final class Authorization {
         if (state.enabled()) {
             judge(context, state, login, Authorization::isRoot, reply);
         } else {
+            judgeWithoutUsers(context, login, reply);
+        }
+    }
+
+    private void judgeWithoutUsers(RequestContext context, Optional<Login> login, Reply<Boolean> reply) {
+        if (v3.isEnabled()) {
+            v3.isRoot(context, login, passwords, reply);
+        } else {
             reply.complete(true);
         }
+    }
+
+    /** Whether only v3's role {@code root} is served. */
+    public boolean isClosed() {
+        return v3.isEnabled() && !users.areAsked();
+    }
+
+    /** Ends a wait that begins now, if v3 authentication is enabled later, or the API is closed or opened. */
+    public Sink<KeyAnswer> guard(Sink<KeyAnswer> sink) {
+        boolean withV3 = v3.isEnabled();
+        boolean withV2 = users.areAsked();
+        return new GuardedEvents(sink, () -> !v3.isEnabled() || (withV3 && withV2 == users.areAsked()));
     }
 
     /** Who a client's certificate says that it is (V181). */

@@ -14,6 +14,7 @@ import io.kvorum.api.v2pb.UserRequest;
 import io.kvorum.engine.auth.Passwords;
 import io.kvorum.engine.config.Authentication;
 import io.kvorum.engine.config.TestConfigs;
+import io.kvorum.state.access.AuthView;
 import io.kvorum.state.part.Handler;
 import io.kvorum.state.part.Turn;
 import io.kvorum.state.v2.auth.AuthV2Part;
@@ -39,7 +40,8 @@ class AuthorizationTest {
     private final AuthV2Part users = new AuthV2Part(steps -> {});
     private final SimulatedRuntime runtime = new SimulatedRuntime(simulation, "n1", Path.of("unused"));
     private final Passwords passwords = new Passwords(CHEAPEST, runtime);
-    private final Authorization authorization = new Authorization(users, passwords);
+    private final Authorization authorization =
+            new Authorization(users, new V3Authentication(() -> AuthView.NONE, false), passwords);
 
     private static Optional<Login> login(String user, String password) {
         return Optional.of(new Login(user, password));

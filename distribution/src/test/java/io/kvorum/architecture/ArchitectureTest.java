@@ -420,6 +420,7 @@ final class ArchitectureTest {
                 .as("files that bypass io.kvorum.spi.volume")
                 .containsExactlyInAnyOrder(
                         "ChronicleAppender.java", // restricts the files that Chronicle Queue creates
+                        "LogFiles.java", // restricts existing log files, which are not on a volume
                         "StreamTarget.java", // only reads permissions
                         "FileMode.java"); // only reads permissions
     }

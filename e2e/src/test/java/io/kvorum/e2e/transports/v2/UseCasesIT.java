@@ -191,8 +191,8 @@ final class UseCasesIT {
             for (int i = 0; i < count; i++) {
                 SocketChannel client = SocketChannel.open(new InetSocketAddress(server.getHost(), server.getPort()));
                 clients.add(client);
-                client.write(ByteBuffer.wrap(
-                        "GET /v2/keys/herd?wait=true HTTP/1.1\r\nHost: x\r\n\r\n".getBytes(StandardCharsets.US_ASCII)));
+                client.write(ByteBuffer.wrap("GET /v2/keys/herd?wait=true HTTP/1.1\r\nHost: localhost\r\n\r\n"
+                        .getBytes(StandardCharsets.US_ASCII)));
             }
             Await.until(
                     () -> count + " waiters",

@@ -46,7 +46,8 @@ final class JsonSpellingTest {
                 "{'Compare':[{'range_end':'b','target':'VALUE','result':'NOT_EQUAL'}]}",
                 "{'compare':[{'RangeEnd':'b','target':'value','result':'NotEqual'}]}",
                 "{'COMPARE':[{'RANGE_END':'b','Target':'Value','Result':'not_equal'}]}",
-                "{'compare':[{'range-end':'b','target':3,'result':'not-equal'}]}"
+                "{'compare':[{'range-end':'b','target':3,'result':'not-equal'}]}",
+                "{'compare':[{'range_end':'b','target':'3','result':'3'}]}"
             })
     void h23_h26_aGuardMeansTheSameInEveryCase(String json) {
         assertThat(txn(json)).isEqualTo(txn("{'compare':[{'range_end':'b','target':'VALUE','result':'NOT_EQUAL'}]}"));
@@ -66,7 +67,7 @@ final class JsonSpellingTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"'NOTEQUALS'", "'!='", "''", "4", "-1"})
+    @ValueSource(strings = {"'NOTEQUALS'", "'!='", "''", "4", "-1", "'4'"})
     void h26_anUnknownComparisonIsRefusedWithTheKnownOnes(String result) {
         assertThatThrownBy(() -> txn("{'compare':[{'result':" + result + "}]}"))
                 .isInstanceOf(JsonSyntaxException.class)

@@ -156,7 +156,7 @@ class MessageJsonTest {
         assertThat(range("{\"sort_order\":2}").getSortOrder()).isEqualTo(RangeRequest.SortOrder.DESCEND);
         refused("{\"sort_order\":9}");
         refused("{\"sort_order\":\"SIDEWAYS\"}");
-        refused("{\"sort_order\":\"2\"}");
+        refused("{\"sort_order\":\"9\"}");
         assertThatThrownBy(() -> read("{\"alarm\":99,\"action\":\"ACTIVATE\"}", AlarmRequest.getDefaultInstance()))
                 .isInstanceOf(JsonSyntaxException.class);
         refused("{\"sort_order\":true}");

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.google.protobuf.Descriptors.EnumDescriptor;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -12,21 +13,19 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Reads enum values, given by name or by number (H26). Thread-safe. */
+/** Reads enum values, given by name or by number, which may be quoted like any integer (H26). Thread-safe. */
 final class JsonEnums {
-    /**
-     * In etcd's API, a comparison with an unknown number succeeds. A plug-in's service receives such a number, as Protobuf's JSON
-     * mapping requires.
-     */
+    /** Unknown numbers are refused only here. A plug-in's service receives them, as Protobuf's JSON mapping requires. */
     private static final Set<String> ETCD_PACKAGES = Set.of("etcdserverpb", "authpb", "mvccpb");
 
     private final Map<EnumDescriptor, Spellings<EnumValueDescriptor>> names = new ConcurrentHashMap<>();
 
-    /** @throws JsonSyntaxException if the current token is not a value of the type */
-    EnumValueDescriptor read(JsonParser in, EnumDescriptor type) throws IOException {
-        EnumValueDescriptor value = in.currentToken() == JsonToken.VALUE_STRING
+    /** @throws JsonSyntaxException if the current token is not a value of the field's type */
+    EnumValueDescriptor read(JsonParser in, FieldDescriptor field) throws IOException {
+        EnumDescriptor type = field.getEnumType();
+        EnumValueDescriptor value = in.currentToken() == JsonToken.VALUE_STRING && !JsonInteger.isNumber(in.getText())
                 ? names.computeIfAbsent(type, JsonEnums::spellings).find(in.getText(), in)
-                : byNumber((int) JsonInteger.read(in, true, 32), type);
+                : byNumber((int) JsonInteger.read(in, field, 32), type);
         if (value == null) {
             String known =
                     type.getValues().stream().map(EnumValueDescriptor::getName).collect(Collectors.joining(", "));

@@ -296,10 +296,7 @@ public final class MessageReader {
 
         private void field(Message.Builder builder, FieldDescriptor field, int depthLeft) throws IOException {
             if (!field.isRepeated()) {
-                Object value = value(builder, field, depthLeft);
-                if (value != null) {
-                    builder.setField(field, value);
-                }
+                builder.setField(field, value(builder, field, depthLeft));
                 return;
             }
             if (field.isMapField()) {
@@ -308,10 +305,7 @@ public final class MessageReader {
             }
             require(JsonToken.START_ARRAY, "[");
             while (in.nextToken() != JsonToken.END_ARRAY) {
-                Object value = value(builder, field, depthLeft);
-                if (value != null) {
-                    builder.addRepeatedField(field, value);
-                }
+                builder.addRepeatedField(field, value(builder, field, depthLeft));
             }
             if (builder.getRepeatedFieldCount(field) == 0) {
                 noteEmptyList(builder, field);
@@ -327,10 +321,7 @@ public final class MessageReader {
                 Message.Builder entry = builder.newBuilderForField(map).setField(keyField, key(keyField));
                 in.nextToken();
                 Object value = value(entry, valueField, depthLeft);
-                if (value != null) {
-                    builder.addRepeatedField(
-                            map, entry.setField(valueField, value).build());
-                }
+                builder.addRepeatedField(map, entry.setField(valueField, value).build());
             }
         }
 
@@ -358,7 +349,6 @@ public final class MessageReader {
             }
         }
 
-        /** One value, or null for one that is to be ignored. */
         Object value(Message.Builder builder, FieldDescriptor field, int depthLeft) throws IOException {
             return switch (field.getJavaType()) {
                 case MESSAGE -> {
@@ -377,7 +367,7 @@ public final class MessageReader {
                 case ENUM ->
                     in.currentToken() == JsonToken.VALUE_NULL && WellKnownType.hasNull(field)
                             ? field.getEnumType().findValueByNumber(0)
-                            : enums.read(in, field.getEnumType());
+                            : enums.read(in, field);
                 case INT -> (int) JsonInteger.read(in, field, 32);
                 case LONG -> JsonInteger.read(in, field, 64);
                 case FLOAT -> (float) JsonFloat.read(in, FLOAT_MAX);

@@ -16,6 +16,7 @@ import io.kvorum.api.etcdserverpb.PutRequest;
 import io.kvorum.api.etcdserverpb.RangeRequest;
 import io.kvorum.api.etcdserverpb.RequestOp;
 import io.kvorum.api.etcdserverpb.TxnRequest;
+import io.kvorum.engine.admission.ComparisonCheck;
 import io.kvorum.engine.admission.Proposals;
 import io.kvorum.engine.auth.Callers;
 import io.kvorum.engine.call.Refusals;
@@ -63,10 +64,10 @@ record KvService(
                 .costs(WriteCost::of)
                 .validatedBy(RequestValidation::check);
         routes.unary(DeleteRangeRequest.class, this::deleteRange).validatedBy(RequestValidation::check);
-        routes.unary(TxnRequest.class, this::txn)
-                .costs(WriteCost::of)
-                .validatedBy(request ->
-                        RequestValidation.check(request, config.limits().operationsMax()));
+        routes.unary(TxnRequest.class, this::txn).costs(WriteCost::of).validatedBy(request -> {
+            RequestValidation.check(request, config.limits().operationsMax());
+            ComparisonCheck.check(request);
+        });
         routes.proposed(CompactionRequest.class, Operations.COMPACT, proposals);
     }
 

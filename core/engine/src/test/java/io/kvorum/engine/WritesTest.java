@@ -7,16 +7,21 @@ import static io.kvorum.engine.KeyCalls.putting;
 import static io.kvorum.engine.KeyCalls.reading;
 import static io.kvorum.engine.UsersTest.refused;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kvorum.api.Lease;
 import io.kvorum.api.error.ErrorCode;
+import io.kvorum.api.etcdserverpb.Compare;
 import io.kvorum.api.etcdserverpb.LeaseGrantRequest;
 import io.kvorum.api.etcdserverpb.LeaseRevokeRequest;
+import io.kvorum.api.etcdserverpb.RequestOp;
+import io.kvorum.api.etcdserverpb.TxnRequest;
 import io.kvorum.api.mvccpb.KeyValue;
 import io.kvorum.engine.EngineWorld.Answer;
 import io.kvorum.engine.config.EngineConfig;
 import io.kvorum.spi.Bytes;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** What a put does to a key besides its value, and when nothing is written at all. */
@@ -32,6 +37,25 @@ class WritesTest {
                 .containsExactly(0);
         refused(() -> keys.put("", "v"), ErrorCode.EMPTY_KEY);
         refused(() -> keys.txn(doing(op(putting("", "v")))), ErrorCode.EMPTY_KEY);
+    }
+
+    @Test
+    void r77_anUnknownComparisonIsRefusedAtAnyDepth() {
+        Compare known = Compare.newBuilder().setKey(EngineWorld.bytes("a")).build();
+        for (Compare.Builder unknown :
+                List.of(known.toBuilder().setResultValue(4), known.toBuilder().setTargetValue(5))) {
+            TxnRequest.Builder guarded = doing(op(putting("a", "v"))).addCompare(unknown);
+            RequestOp nested = RequestOp.newBuilder().setRequestTxn(guarded).build();
+            assertThat(List.of(
+                            guarded,
+                            TxnRequest.newBuilder().addSuccess(nested),
+                            TxnRequest.newBuilder().addFailure(nested)))
+                    .allSatisfy(txn -> assertThatThrownBy(() -> keys.txn(txn)).hasMessageContaining("unknown"));
+        }
+        assertThat(keys.exists("a")).isFalse();
+
+        keys.txn(doing(op(putting("a", "v"))).addCompare(known));
+        assertThat(keys.exists("a")).isTrue();
     }
 
     @Test

@@ -62,8 +62,8 @@ final class AuditLog implements AutoCloseable {
         try {
             LogFiles.prepare(path);
             // Not a VolumeFile: the path may be a pipe, or a file that logrotate truncates.
-            return new AuditLog(
-                    path, FileChannel.open(path, StandardOpenOption.CREATE, StandardOpenOption.APPEND), runtime);
+            // Without CREATE, which Linux may refuse for another user's pipe in /tmp (fs.protected_fifos).
+            return new AuditLog(path, FileChannel.open(path, StandardOpenOption.APPEND), runtime);
         } catch (IOException failure) {
             throw new ComponentException("cannot write the audit log " + path + " (--audit-log): " + failure, failure);
         }

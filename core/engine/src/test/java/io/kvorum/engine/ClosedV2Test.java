@@ -143,6 +143,7 @@ final class ClosedV2Test {
         write(Action.SET, V3_ROOT);
 
         assertThat(early.elements).noneMatch(KeyAnswer.Event.class::isInstance);
+        assertThat(early.completed).isTrue();
         assertThat(ofRoot.elements).anyMatch(KeyAnswer.Event.class::isInstance);
     }
 }

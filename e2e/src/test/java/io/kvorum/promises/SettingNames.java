@@ -65,6 +65,8 @@ final class SettingNames {
                 candidates.put("ETCD_" + name, "");
             }
         }
+        // An empty value counts as unset, except for root's password, where it is refused.
+        candidates.replace("KVORUM_AUTH_ROOT_PASSWORD_FILE", "password.txt");
         String warnings = String.join(
                 "\n",
                 ((Request.Start) read(new String[0], candidates))

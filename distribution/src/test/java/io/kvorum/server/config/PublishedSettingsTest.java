@@ -215,4 +215,63 @@ final class PublishedSettingsTest {
     void aMappingThatMergesItselfIsRefused() {
         assertThatThrownBy(() -> start(file("name: m1⏎x-a: &a {<<: *a}"))).hasMessageContaining("line 2");
     }
+
+    @Test
+    void theNullDeviceAsksForNoSettings() {
+        assertThat(start("--config-file=/dev/null --name=m1").get(MemberSettings.NAME))
+                .isEqualTo("m1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(chars = {0x85, 0x2028, 0x2029})
+    void aLineBreakOfYaml11EndsACommentAndAValue(char lineBreak) throws IOException {
+        assertThat(start(file("# a comment" + lineBreak + "name: m1" + lineBreak))
+                        .get(MemberSettings.NAME))
+                .isEqualTo("m1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"[", "{a: "})
+    void endlessNestingIsRefusedWithItsLine(String opening) {
+        assertThatThrownBy(() -> start(file("name: m1⏎x-a: " + opening.repeat(20_000))))
+                .isInstanceOf(ConfigurationException.class)
+                .hasMessageContaining("line 2: it is nested too deeply");
+    }
+
+    @Test
+    void manyBlocksSideBySideAreRead() throws IOException {
+        assertThat(start(file("x-a: [" + "{a: [b]},".repeat(100) + "]⏎name: m1"))
+                        .get(MemberSettings.NAME))
+                .isEqualTo("m1");
+    }
+
+    @Test
+    void aRepeatedKeyIsReportedOnce() {
+        assertThatThrownBy(() -> start(file("name: a⏎name: b")))
+                .isInstanceOfSatisfying(
+                        ConfigurationException.class,
+                        refusal -> assertThat(refusal.problems()).hasSize(1));
+    }
+
+    @Test
+    void theValueOfAnIgnoredNameIsNeitherCheckedNorShown() throws IOException {
+        String token = file("discovery-config: {client: {auth: {token: 'hunter2\u200b'}}}");
+
+        assertThat(start(token + " ETCD_DEBUG=true\u00a0").warnings())
+                .hasSize(2)
+                .noneMatch(warning -> warning.contains("hunter2"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"--root-password=hunter2", "--discovery=https://discovery.example/1", "--proxy=on"})
+    void aFormerFlagIsNotTakenAsAMissingValue(String flag) {
+        assertThatThrownBy(() -> start("--name " + flag)).hasMessageContaining("flag needs an argument: --name");
+    }
+
+    @Test
+    void thePasswordAfterAMistypedDashIsNotShown() {
+        assertThatThrownBy(() -> start("\u2014root-password hunter2"))
+                .hasMessageContaining("long dash")
+                .hasMessageNotContaining("hunter2");
+    }
 }

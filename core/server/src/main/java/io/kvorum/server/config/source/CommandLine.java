@@ -82,7 +82,9 @@ public record CommandLine(Action action, Optional<String> configFile, Map<String
 
         private String shown(String word) {
             String shown = afterSecret ? Secrets.MASK : Secrets.word(word);
-            afterSecret |= catalog.isSecret(nameIn(word));
+            afterSecret |= NameRule.resolve(nameIn(word), catalog)
+                    .filter(catalog::isSecret)
+                    .isPresent();
             return shown;
         }
 
@@ -140,7 +142,9 @@ public record CommandLine(Action action, Optional<String> configFile, Map<String
         private String wordAfter(String name) {
             // An empty shell variable would otherwise make the next flag the value.
             if (next == arguments.length
-                    || (arguments[next].startsWith("--") && catalog.knows(nameIn(arguments[next])))) {
+                    || (arguments[next].startsWith("--")
+                            && NameRule.resolve(nameIn(arguments[next]), catalog)
+                                    .isPresent())) {
                 findings.commandLine("flag needs an argument: --" + name);
                 return null;
             }

@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.snakeyaml.engine.v2.nodes.MappingNode;
 import org.snakeyaml.engine.v2.nodes.Node;
 import org.snakeyaml.engine.v2.nodes.NodeTuple;
@@ -50,9 +51,9 @@ public final class ConfigFile {
         return file;
     }
 
-    /** Refuses a file without even a comment, which is what a failed template leaves behind. */
+    /** Refuses a file without even a comment, which is what a failed template leaves behind. The null device is no accident. */
     public ConfigFile requireContent() {
-        if (blank) {
+        if (blank && !name.equals("/dev/null")) {
             findings.refuse("error loading config file " + name
                     + ": it is empty; write the settings to it, or a comment if the member needs none");
         }
@@ -61,6 +62,7 @@ public final class ConfigFile {
 
     private void collect(String prefix, MappingNode block, int depth) {
         refuseRepetitions(block);
+        Set<NodeTuple> checked = Set.copyOf(block.getValue());
         for (NodeTuple entry : block.getValue()) {
             if (!(entry.getKeyNode() instanceof ScalarNode keyNode)) {
                 findings.refuse(error(entry) + "a key must be a string");
@@ -68,7 +70,7 @@ public final class ConfigFile {
             }
             String key = prefix + keyNode.getValue();
             NodeTuple earlier = entries.put(key, entry);
-            if (earlier != null && contradicts(entry, earlier)) {
+            if (earlier != null && !checked.contains(earlier) && contradicts(entry, earlier)) {
                 findings.refuse(error(entry) + "a key contradicts line " + line(earlier) + "; remove one of them");
             }
             if (entry.getValueNode() instanceof MappingNode inner && depth > 0) {

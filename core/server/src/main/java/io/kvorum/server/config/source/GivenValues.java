@@ -21,12 +21,15 @@ public record GivenValues(SettingCatalog catalog, Findings findings) {
             // A password may end with any character except a line break.
             boolean isSecret = catalog.isSecret(name);
             String text = isSecret ? given.text().replaceFirst("(?<![\\r\\n])[\\r\\n]++$", "") : trimmed(given.text());
+            NameRule.Action action = NameRule.of(name, catalog).action();
             if (!text.isEmpty() || given.origin().source() == Origin.Source.FLAG) {
                 values.put(name, given.withText(text));
-            } else if (NameRule.of(name, catalog).action() == NameRule.Action.REQUIRE_VALUE) {
+            } else if (action == NameRule.Action.REQUIRE_VALUE) {
                 values.putIfAbsent(name, given.withText(text));
             }
-            if (!isSecret && INVISIBLE.matcher(text).find()) {
+            if (!isSecret
+                    && action != NameRule.Action.IGNORE
+                    && INVISIBLE.matcher(text).find()) {
                 String message = place(given) + " contains an invisible character: \""
                         + Secrets.escaped(Secrets.masked(text)) + "\"" + given.lineSuffix();
                 if (INVISIBLE_AT_END.matcher(text).find()) {

@@ -7,18 +7,12 @@ import java.util.Iterator;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.api.YamlUnicodeReader;
-import org.snakeyaml.engine.v2.composer.Composer;
-import org.snakeyaml.engine.v2.exceptions.ComposerException;
 import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 import org.snakeyaml.engine.v2.nodes.MappingNode;
 import org.snakeyaml.engine.v2.nodes.Node;
 import org.snakeyaml.engine.v2.nodes.Tag;
-import org.snakeyaml.engine.v2.parser.ParserImpl;
-import org.snakeyaml.engine.v2.scanner.StreamReader;
-import org.snakeyaml.engine.v2.schema.CoreSchema;
 
 /** Parses a configuration file, and explains syntax errors without quoting it, because any value may be a secret. */
 record YamlText(String file, Findings findings) {
@@ -26,12 +20,10 @@ record YamlText(String file, Findings findings) {
     private static final Pattern WITHOUT_QUOTE =
             Pattern.compile("\\w+ \\w+ are not allowed( here)?|could not find expected ':'"
                     + "|found (unexpected end of stream|undefined alias|unknown escape character|character)"
-                    + "|expected (<block end>|',' or '.'|a mapping)|it contains no settings.*");
+                    + "|expected (<block end>|',' or '.'|a mapping)|it is nested too deeply|it contains no settings.*");
 
-    private static final LoadSettings SETTINGS = LoadSettings.builder()
-            .setSchema(new CoreSchema())
-            .setAllowNonScalarKeys(true)
-            .build();
+    /** Line breaks in YAML 1.1, which etcd reads. In YAML 1.2 a comment would continue past them, and hide the next setting. */
+    private static final Pattern FORMER_LINE_BREAK = Pattern.compile("[\\x{85}\\p{Zl}\\p{Zp}]");
 
     /** Decodes a file by its byte order mark, or as UTF-8. */
     static String decode(byte[] content) throws IOException {
@@ -52,16 +44,8 @@ record YamlText(String file, Findings findings) {
 
     /** Reads the only document. Empty ones may follow it. */
     private Optional<MappingNode> settings(String text) {
-        Iterator<Node> documents = new Composer(SETTINGS, new ParserImpl(SETTINGS, new StreamReader(SETTINGS, text))) {
-            /** The library would merge a mapping into itself without end. */
-            @Override
-            protected MappingNode asMappingNode(Node merged) {
-                if (merged instanceof MappingNode mapping && !mapping.isRecursive()) {
-                    return mapping;
-                }
-                throw new ComposerException("expected a mapping", merged.getStartMark());
-            }
-        };
+        Iterator<Node> documents =
+                new BoundedComposer(FORMER_LINE_BREAK.matcher(text).replaceAll("\n"));
         if (!documents.hasNext()) {
             return Optional.empty();
         }

@@ -171,7 +171,7 @@ final class Startup {
     }
 
     private void compareInitialCluster() {
-        new InitialClusterCheck(configuration, get(NodeIdentity.class))
+        new InitialClusterCheck(configuration, get(NodeIdentity.class), get(DataDirectory.class))
                 .require(get(Engine.class).membership());
     }
 

@@ -5,6 +5,8 @@ public enum Mark {
     /** How far a start with {@code --force-new-cluster} has come. */
     FORCED("kvorum.forced"),
 
+    /** A start with {@code --force-new-cluster} has confirmed that the member serves alone, although its settings list others. */
+    ALONE("kvorum.alone"),
     /**
      * The member stopped with all applied entries in its storage. Holds the release that had last served, because an older release does
      * not delete the mark when it starts.

@@ -4,6 +4,9 @@ import io.kvorum.engine.cluster.MemberIds;
 import io.kvorum.server.config.Configuration;
 import io.kvorum.server.config.JoinOptions;
 import io.kvorum.server.config.setting.ClusterSettings;
+import io.kvorum.server.config.setting.MemberSettings;
+import io.kvorum.server.directory.DataDirectory;
+import io.kvorum.server.directory.Mark;
 import io.kvorum.server.directory.NodeIdentity;
 import io.kvorum.spi.ComponentException;
 import io.kvorum.spi.consensus.Membership;
@@ -12,14 +15,22 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
-/** Refuses to serve as a cluster of one if the settings list several members: each of them might do the same. */
-public record InitialClusterCheck(Configuration configuration, NodeIdentity identity) {
+/**
+ * Refuses to serve as a cluster of one if the settings list several members: each of them might do the same. {@code --force-new-cluster}
+ * overrides that, also for later starts, because the operator has then chosen this member's data.
+ */
+public record InitialClusterCheck(Configuration configuration, NodeIdentity identity, DataDirectory directory) {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     /** Call it with the membership after the whole log has been applied. May block for the peers. */
     public void require(Membership current) {
         ListedMembers listed = new ListedMembers(configuration);
-        if (listed.areSeveral() && hasAlwaysBeenAlone(current) && !awaitsJoiners(listed)) {
+        if (!listed.areSeveral() || !hasAlwaysBeenAlone(current)) {
+            return;
+        }
+        if (configuration.get(MemberSettings.FORCE_NEW_CLUSTER)) {
+            directory.mark(Mark.ALONE, "");
+        } else if (directory.textOf(Mark.ALONE).isEmpty() && !awaitsJoiners(listed)) {
             throw new ComponentException("--initial-cluster lists several members, but this member has the data of a"
                     + " cluster of one, so they would serve different data. To keep this member's data, stop the others"
                     + " and move only their data away, start this one without --initial-cluster, run \"kvorumctl member update "

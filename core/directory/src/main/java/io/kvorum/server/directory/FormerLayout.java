@@ -63,7 +63,7 @@ final class FormerLayout {
      * @param damaged whether to accept a damaged file in any case
      */
     Optional<NodeIdentity> identity(boolean damaged) throws IOException {
-        Optional<String> text = places.textOf(notice).filter(content -> !content.startsWith(NOTICE_START));
+        Optional<String> text = places.textOf(notice).filter(content -> !isNotice(content));
         try {
             return text.map(content -> NodeIdentity.decode(content, notice.toString(), NodeIdentity.FORMER_FORMATS));
         } catch (ComponentException unreadable) {
@@ -73,6 +73,11 @@ final class FormerLayout {
             }
             throw unreadable;
         }
+    }
+
+    /** Whether this text of the top-level identity file is the notice, and not a member's identity. */
+    static boolean isNotice(String text) {
+        return text.startsWith(NOTICE_START);
     }
 
     /** Whether the top level has data but no identity file. */
@@ -147,8 +152,7 @@ final class FormerLayout {
     /** The notice has no checksum, but its last line shows that it is complete. */
     private boolean isNoticeDamaged() throws IOException {
         return places.textOf(notice)
-                .filter(text ->
-                        !text.startsWith(NOTICE_START) || !text.contains("\n" + ABOUT) || text.contains("\uFFFD"))
+                .filter(text -> !isNotice(text) || !text.contains("\n" + ABOUT) || text.contains("\uFFFD"))
                 .isPresent();
     }
 

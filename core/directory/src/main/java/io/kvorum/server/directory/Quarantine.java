@@ -60,7 +60,7 @@ record Quarantine(Path root, MemberPlaces places, List<Path> elsewhere, InstantS
     Path finish() throws IOException {
         String recorded = places.textOf(places.moving()).orElseThrow();
         // If the marker is damaged, the rest of the data goes to a second directory.
-        String name = recorded.matches(PREFIX + "[0-9TZ.]+") ? recorded : beginMove();
+        String name = isTarget(recorded) ? recorded : beginMove();
         Path target = root.resolve(name);
         Path member = target.resolve("member");
         Volumes.createDirectoryDurably(places.volume(), member);
@@ -79,6 +79,11 @@ record Quarantine(Path root, MemberPlaces places, List<Path> elsewhere, InstantS
         places.volume().delete(places.moving());
         places.volume().syncDirectory(places.member());
         return target;
+    }
+
+    /** Whether a directory of this name has data that was moved aside. */
+    static boolean isTarget(String name) {
+        return name.matches(PREFIX + "[0-9TZ.]+");
     }
 
     private boolean tryRename(Path entry, Path directory) throws IOException {

@@ -4,7 +4,7 @@ import io.kvorum.cli.CommandLine;
 import io.kvorum.cli.Failure;
 import io.kvorum.cli.Flag;
 import io.kvorum.cli.Invocation;
-import io.kvorum.spi.volume.Volume;
+import io.kvorum.server.offline.OutputDirectory;
 import io.kvorum.utl.member.DataPaths;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,7 +40,7 @@ public record RestoreDestination(String directory, List<String> settings) {
     /**
      * Reads the flags.
      *
-     * @throws Failure if the data directory is not empty, or the write-ahead log directory exists
+     * @throws Failure if the data directory or that of the write-ahead log is not empty
      */
     public static RestoreDestination of(CommandLine line, Invocation invocation) {
         String directory = DataPaths.toCreate(invocation, line.text("data-dir"), line.text("name"));
@@ -49,11 +49,14 @@ public record RestoreDestination(String directory, List<String> settings) {
     }
 
     private static void requireNew(String directory, String log, Invocation invocation) {
-        if (Volume.local().exists(invocation.file(directory)) && !DataPaths.isEmpty(invocation.file(directory))) {
-            throw new Failure(Failure.ERROR, "data-dir \"" + directory + "\" not empty or could not be read");
-        }
-        if (!log.isEmpty() && Volume.local().exists(DataPaths.of(invocation, log))) {
-            throw new Failure(Failure.ERROR, "wal-dir \"" + log + "\" exists");
+        OutputDirectory.DATA.obstacleIn(invocation.file(directory)).ifPresent(obstacle -> {
+            throw new Failure(
+                    Failure.ERROR, "data-dir \"" + directory + "\" not empty or could not be read: " + obstacle);
+        });
+        if (!log.isEmpty()) {
+            OutputDirectory.LOG.obstacleIn(DataPaths.of(invocation, log)).ifPresent(obstacle -> {
+                throw new Failure(Failure.ERROR, "wal-dir \"" + log + "\" exists: " + obstacle);
+            });
         }
     }
 

@@ -2,11 +2,8 @@ package io.kvorum.utl.member;
 
 import io.kvorum.cli.Invocation;
 import io.kvorum.host.ImageVolumes;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /** Resolves the names of data directories and snapshots. In the container image, the result is where the server would look. */
 public final class DataPaths {
@@ -40,15 +37,5 @@ public final class DataPaths {
                     return directory.toString();
                 })
                 .orElse(name);
-    }
-
-    /** Ignores {@code lost+found} and hidden files, such as the launcher's temporary directory, which a new volume may contain. */
-    public static boolean isEmpty(Path directory) {
-        try (Stream<Path> files = Files.list(directory)) {
-            return files.map(file -> file.getFileName().toString())
-                    .allMatch(name -> name.equals("lost+found") || name.startsWith("."));
-        } catch (IOException unreadable) {
-            return false;
-        }
     }
 }

@@ -4,8 +4,8 @@ import io.kvorum.cli.CommandLine;
 import io.kvorum.cli.Failure;
 import io.kvorum.cli.Flag;
 import io.kvorum.cli.Invocation;
+import io.kvorum.server.offline.OutputDirectory;
 import io.kvorum.spi.ComponentException;
-import io.kvorum.spi.volume.Volume;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -65,9 +65,9 @@ public record NewMember(Path directory, List<String> settings, boolean isNewClus
         if (Files.isRegularFile(directory)) {
             throw new ComponentException(directory + " is a file; choose a new directory");
         }
-        if (Volume.local().exists(directory) && !DataPaths.isEmpty(directory)) {
-            throw new ComponentException(directory + " is not empty; choose a new directory");
-        }
+        OutputDirectory.DATA.obstacleIn(directory).ifPresent(obstacle -> {
+            throw new ComponentException(directory + " is not empty: " + obstacle + "; choose a new directory");
+        });
         List<String> settings = new ArrayList<>();
         settings.add("--data-dir=" + directory);
         boolean isNewCluster = false;

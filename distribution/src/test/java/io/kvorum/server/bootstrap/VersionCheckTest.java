@@ -68,13 +68,15 @@ final class VersionCheckTest {
     void c64_aVersionThatCannotBeReadDoesNotCount() {
         answers.version(ONE, "not_decided").version(TWO, "3.7.0");
         assertAccepted();
-        answers.version(TWO, "not_decided");
+        answers.version(TWO, "3.8.0");
         assertRefused();
     }
 
     @Test
-    void c64_aClusterWhoseVersionNobodyKnowsIsRefused() {
-        assertRefused();
+    void anUnknownVersionIsNoProofOfIncompatibility() {
+        assertAccepted();
+        answers.version(ONE, "not_decided").noVersion(TWO);
+        assertAccepted();
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.kvorum.server.directory;
 
 import io.kvorum.spi.volume.Volume;
+import io.kvorum.spi.volume.VolumeFile;
 import io.kvorum.spi.volume.Volumes;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -29,14 +30,27 @@ final class EtcdTraces {
         Path file = database(places);
         return places.exists(file)
                 && !places.volume().isDirectory(file)
-                && !(places.sizeOf(file) == DATABASE.length()
-                        && places.textOf(file).equals(Optional.of(DATABASE)));
+                && !isEmpty(places, file)
+                && !hasNotice(places, file);
+    }
+
+    /** False if the file cannot be opened, because it may then have data. */
+    private static boolean isEmpty(MemberPlaces places, Path file) {
+        try (VolumeFile opened = places.volume().open(file, Volume.Mode.READ)) {
+            return opened.length() == 0;
+        } catch (IOException unreadable) {
+            return false;
+        }
+    }
+
+    private static boolean hasNotice(MemberPlaces places, Path file) throws IOException {
+        return places.sizeOf(file) == DATABASE.length() && places.textOf(file).equals(Optional.of(DATABASE));
     }
 
     /** Creates a placeholder {@code snap/db}, so that etcd tooling sees that a member has started here. */
     static void leaveIn(MemberPlaces places) throws IOException {
         Path database = database(places);
-        if (!places.exists(database)) {
+        if (!places.exists(database) || isEmpty(places, database)) {
             Volumes.createDirectoryDurably(places.volume(), database.getParent());
             places.update(database, DATABASE);
         }

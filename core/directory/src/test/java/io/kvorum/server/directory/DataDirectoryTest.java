@@ -132,6 +132,19 @@ final class DataDirectoryTest {
     }
 
     @Test
+    void anEmptyDatabaseFileIsNoDataOfEtcd() throws IOException {
+        Files.createFile(
+                Files.createDirectories(parent.resolve("data/member/snap")).resolve("db"));
+        try (DataDirectory data = open()) {
+            assertThat(data.identity()).isEmpty();
+            data.write(IDENTITY.at(Stage.STARTED));
+        }
+        assertThat(parent.resolve("data/member/snap/db"))
+                .as("etcd would start on an empty one")
+                .isNotEmptyFile();
+    }
+
+    @Test
     void filesOfOthersLieBesideTheMemberAndAreLeftAlone() throws IOException {
         Path data = Files.createDirectory(parent.resolve("data"));
         for (String name : List.of("config", "name", "revision.json", "etcd.log", "server.key", "wal", "storage")) {

@@ -25,7 +25,7 @@ record VersionCheck(ClusterInquiry inquiry, String own) {
     /**
      * Asks all members but the one that joins; those that do not answer, or know no version yet, do not count.
      *
-     * @throws ComponentException if one of them has a version that does not fit, or none has any
+     * @throws ComponentException if one of them has a version that does not fit
      */
     void require(JoinedCluster joined) {
         Version newest = Version.parse(own).orElseThrow();
@@ -44,8 +44,7 @@ record VersionCheck(ClusterInquiry inquiry, String own) {
             fits |= version.isPresent();
         }
         if (!fits) {
-            LOG.warn("no member reported the cluster version, so compatibility cannot be checked");
-            throw new ComponentException("incompatible with current running cluster");
+            LOG.warn("no member reported the cluster version; this member stops later if that version is too high");
         }
     }
 

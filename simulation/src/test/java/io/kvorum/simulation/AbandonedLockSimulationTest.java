@@ -22,6 +22,7 @@ import io.kvorum.spi.Bytes;
 import io.kvorum.spi.MemberId;
 import io.kvorum.tck.sim.disk.CrashLoss;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -33,19 +34,17 @@ final class AbandonedLockSimulationTest {
     private static final int ROUNDS = 150;
     private static final long HOLDER = 1;
     private static final long WAITER = 2;
-    private static final int OLD_NODE = 2;
     private static final Duration SETTLED = Duration.ofMillis(200);
 
-    private boolean oldRelease;
+    private final List<Bytes> reports = new ArrayList<>();
     private final ThreeMembers cluster = new ThreeMembers(
             Long.getLong("kvorum.locks.seed", 1), DefaultParts.raft().withPeers(peers -> new PeerDecorator(peers) {
                 @Override
                 protected Bytes incoming(String channel, MemberId from, Bytes message) {
-                    return oldRelease
-                                    && channel.equals("progress")
-                                    && from.equals(cluster.nodes.get(OLD_NODE).id())
-                            ? withoutAnnouncement(message)
-                            : message;
+                    if (channel.equals("progress")) {
+                        reports.add(message);
+                    }
+                    return message;
                 }
             }));
     private final RandomGenerator random = cluster.simulation.random("rounds");
@@ -104,37 +103,12 @@ final class AbandonedLockSimulationTest {
         assertThat(repeatsWon).isPositive();
     }
 
-    /** Such a member finds the key, and wins without a mark if it is the oldest. It comes and goes while the first call waits. */
+    /** Release 243811e54 frees an abandoned lock only if all of its peers announce this. */
     @Test
-    void r366_aRepeatThatHasWonOnAnOlderReleaseKeepsItsKey() {
-        members = OLD_NODE;
-        int repeatsWon = 0;
-        while (nextRound()) {
-            Call first = queueUp();
-            runOldRelease(true);
-            AtomicBoolean repeatWon = new AtomicBoolean();
-            boolean won = race(
-                    first,
-                    () -> cluster.<RangeAnswer>send(OLD_NODE, queueRequest())
-                            .thenAccept(answer -> repeatWon.set(answer.toMessage().getKvsList().stream()
-                                    .map(KeyValue::getLease)
-                                    .toList()
-                                    .equals(List.of(WAITER)))));
+    void membersAnnounceThatTheyMarkKeys() {
+        cluster.simulation.runFor(Duration.ofSeconds(1));
 
-            if (won || repeatWon.get()) {
-                assertThat(queue()).as("round %d", round).hasSize(1);
-            }
-            repeatsWon += !won && repeatWon.get() ? 1 : 0;
-            runOldRelease(random.nextBoolean());
-        }
-        assertThat(repeatsWon).isPositive();
-    }
-
-    private void runOldRelease(boolean old) {
-        if (old != oldRelease) {
-            oldRelease = old;
-            cluster.simulation.runFor(Duration.ofSeconds(1));
-        }
+        assertThat(reports).isNotEmpty().allMatch(report -> parse(report).getMarksLockKeys());
     }
 
     private boolean nextRound() {
@@ -183,12 +157,9 @@ final class AbandonedLockSimulationTest {
         return ByteString.copyFromUtf8("round-" + round + suffix);
     }
 
-    private static Bytes withoutAnnouncement(Bytes report) {
+    private static MemberProgress parse(Bytes report) {
         try {
-            return Bytes.wrap(MemberProgress.parseFrom(report.toByteArray()).toBuilder()
-                    .clearMarksLockKeys()
-                    .build()
-                    .toByteArray());
+            return MemberProgress.parseFrom(report.toByteArray());
         } catch (InvalidProtocolBufferException malformed) {
             throw new AssertionError(malformed);
         }

@@ -124,7 +124,7 @@ record ServiceWiring(
         Lease lease = data.find(Lease.class).orElseThrow();
         Watch watch = data.find(Watch.class).orElseThrow();
         Routes routes = new Routes();
-        QueueAccess access = new QueueAccess(identification(), core.progress.markingMembers());
+        QueueAccess access = new QueueAccess(identification());
         for (Object recipe :
                 List.of(new LockService(kv, lease, watch, access), new ElectionService(kv, lease, watch, access))) {
             EtcdRpcs.ALL.stream()

@@ -13,7 +13,6 @@ import io.kvorum.api.etcdserverpb.WatchResponse;
 import io.kvorum.api.mvccpb.Event.EventType;
 import io.kvorum.api.mvccpb.KeyValue;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
@@ -34,7 +33,6 @@ final class Candidate {
     private ByteString key;
     private Place place;
     private boolean created;
-    private BooleanSupplier allMark = () -> false;
     private boolean over;
 
     /**
@@ -88,7 +86,6 @@ final class Candidate {
 
     private void enterWith(long lease) {
         key = QueueKeys.key(name, lease);
-        allMark = keys.access().marking().fromNow();
         // Also if the call ends meanwhile: the key is there then, and must go (R366).
         keys.enter(
                 new EntryContext(caller, call),
@@ -156,13 +153,12 @@ final class Candidate {
             // No other call knows this lease, so its key may go even if it is the oldest.
             keys.revoke(cleanup, ownLease);
         } else if (place != null && (created || place.waited())) {
-            // Asked after the withdrawal, when this member has applied every earlier change of the membership.
             keys.withdraw(
                     cleanup,
                     name,
                     place,
                     () -> call.homeExecutor().execute(() -> {
-                        if (created && allMark.getAsBoolean()) {
+                        if (created) {
                             keys.deleteUnmarked(cleanup, place);
                         }
                     }));

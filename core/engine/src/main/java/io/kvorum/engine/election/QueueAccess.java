@@ -7,11 +7,10 @@ import io.kvorum.engine.auth.Callers;
 import io.kvorum.engine.call.Identification;
 import io.kvorum.engine.call.KnownContext;
 import io.kvorum.engine.call.Refusals;
-import io.kvorum.engine.progress.MarkingMembers;
 import java.util.function.Consumer;
 
-/** What the calls that wait in a queue need from the member: authentication that can outlast a token, and the releases of its peers. */
-public record QueueAccess(Identification identification, MarkingMembers marking) {
+/** What the calls that wait in a queue need from the member: authentication that can outlast a token. */
+public record QueueAccess(Identification identification) {
     /** Authenticates a call once, and passes on the context for all its steps. An invalid credential fails the first step (R368). */
     void authenticate(RequestContext call, Reply<?> reply, Consumer<RequestContext> steps) {
         if (!identification.callers().areAsked()) {

@@ -134,7 +134,7 @@ record QueueKeys(Kv kv, Lease lease, Watch watch, QueueAccess access) {
         kv.txn(caller, request, Reply.of(check, failed -> {}));
     }
 
-    /** Deletes a key that no other call has found. Only for the call that created it and has not won, and only if all members mark. */
+    /** Deletes a key that no other call has found. Only for the call that created it and has not won. */
     void deleteUnmarked(RequestContext caller, Candidate.Place place) {
         TxnRequest request =
                 deletion(place).toBuilder().addCompare(unmarked(place.key())).build();

@@ -56,7 +56,7 @@ public record HealthReports(HealthObserver observer, PeerChannel channel) implem
                 LEADER_TIMEOUT, observer.config().timing().heartbeatInterval().multipliedBy(3)));
     }
 
-    /** A refusal means that the leader is running, but its older release lacks this channel. */
+    /** A leader that refuses the call is running. */
     private static boolean isRefusal(Throwable failure) {
         Throwable cause = Completions.unwrap(failure);
         return cause instanceof PeerCallException call && call.outcome() == PeerCallException.Outcome.REFUSED;

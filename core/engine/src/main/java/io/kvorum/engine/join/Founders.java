@@ -14,7 +14,7 @@ import java.util.List;
  * @param membership includes the applicant
  */
 public record Founders(long clusterId, MemberId ownId, Membership membership) {
-    /** The response in {@code await-founders}. It lists the founders, because older releases pass the barrier only on such a list. */
+    /** The response in {@code await-founders}. It lists the founders, because each passes the barrier only if the others list it. */
     PeerHistory waitingToFound() {
         List<Member> members = membership.members().stream()
                 .map(founder -> Member.newBuilder()

@@ -22,8 +22,6 @@ final class PeerReports implements PeerReceiver {
 
     private record Report(MemberProgress progress, int age) {}
 
-    final MarkingMembers marking;
-
     private final MemberId self;
     private final ClusterState cluster;
     private final PeerChannel channel;
@@ -33,7 +31,6 @@ final class PeerReports implements PeerReceiver {
         this.self = self;
         this.cluster = cluster;
         this.channel = channel;
-        this.marking = new MarkingMembers(self, cluster);
     }
 
     void broadcast(MemberProgress sample) {
@@ -52,9 +49,7 @@ final class PeerReports implements PeerReceiver {
     /** Called once per period. */
     void age() {
         reports.replaceAll((id, report) -> new Report(report.progress(), report.age() + 1));
-        if (reports.values().removeIf(report -> report.age() > ROUNDS_VALID)) {
-            marking.onSilence();
-        }
+        reports.values().removeIf(report -> report.age() > ROUNDS_VALID);
     }
 
     /** Returns an empty report if the member has sent none lately. */
@@ -71,9 +66,7 @@ final class PeerReports implements PeerReceiver {
     public void onMessage(MemberId from, Bytes message) {
         if (message.length() <= REPORT_BYTES_MAX && cluster.view().find(from).isPresent()) {
             try {
-                MemberProgress progress = MemberProgress.parseFrom(message.toByteBuffer());
-                reports.put(from, new Report(progress, 0));
-                marking.onReport(from, progress);
+                reports.put(from, new Report(MemberProgress.parseFrom(message.toByteBuffer()), 0));
             } catch (InvalidProtocolBufferException malformed) {
                 reports.remove(from);
             }

@@ -194,11 +194,6 @@ public final class ProgressMonitor implements Component {
         return responsibility;
     }
 
-    /** Any thread. */
-    public MarkingMembers markingMembers() {
-        return peers.marking;
-    }
-
     /** Why this member is stalled; empty if it is not. Any thread. */
     public Optional<String> stall() {
         return condition.stall();

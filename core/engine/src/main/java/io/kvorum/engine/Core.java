@@ -115,7 +115,6 @@ final class Core {
                 state::publishedIndex,
                 leader::isKnown,
                 timeouts::of,
-                version -> state.cluster().view().agreesOn(version),
                 state.cluster()::isEnabled,
                 new HeapCheck(memory),
                 progress::condition);

@@ -72,8 +72,6 @@ class ReplicatedPartsTest {
         EngineWorld world = EngineWorld.of(3);
         upgrade(world, 1);
         upgrade(world, 2);
-        assertThatThrownBy(() -> add(world, 1, 1))
-                .hasMessageContaining("CounterAdd requires all members to run release 3.8 or later");
         upgrade(world, 3);
 
         assertThat(add(world, 1, 5)).isEqualTo(5);
@@ -92,17 +90,6 @@ class ReplicatedPartsTest {
         assertThat(hash(world, 3)).isEqualTo(hash);
         add(world, 1, 1);
         assertThat(hash(world, 1)).isNotEqualTo(hash);
-    }
-
-    @Test
-    void aPartThatWritesBeforeAllMembersKnowItsRowsStopsTheMember() {
-        EngineWorld world = EngineWorld.of(1);
-        world.restart(1, config -> config, List.of(new CounterPart()));
-        world.run(Duration.ofSeconds(20));
-        world.begin(proposing(world.node(1).engine(), CounterPart.ADD_TOO_EARLY), Int64Value.of(1), EngineWorld.CALLER);
-        world.run(Duration.ofSeconds(1));
-        assertThat(world.node(1).runtime().halted().cause())
-                .hasMessageContaining("a row of kind counter was written before all members were running release 3.8");
     }
 
     /** Starts a member again as release 3.8, with what it has stored. */

@@ -169,7 +169,6 @@ public final class ReplicatedState {
         WriteBatch batch = turn.batch();
         parts.forEach(part -> part.drainInto(batch));
         applied.write(batch);
-        schema.requireAgreed(batch, cluster.view()::agreesOn);
         storage.apply(batch);
         parts.forEach(ReplicatedPart::publish);
         publishedIndex = applied.index();

@@ -65,7 +65,6 @@ public final class Proposals implements Component {
     private final LongSupplier appliedIndex;
     private final BooleanSupplier leaderKnown;
     private final LongFunction<ErrorCode> timeoutReason;
-    private final Predicate<String> agreedRelease;
     private final Predicate<Feature> enabledFeature;
     private final Metrics.Counter failed;
     private final RequestTimes times;
@@ -91,7 +90,6 @@ public final class Proposals implements Component {
      * @param leaderKnown whether somebody leads; any thread
      * @param timeoutReason the error of a request that was handed over and not committed in time, by the monotonic time at
      *     which it came; any thread
-     * @param agreedRelease whether all members know what came with a release; any thread
      * @param enabledFeature whether the log may contain entries that need a feature; any thread
      */
     public Proposals(
@@ -100,7 +98,6 @@ public final class Proposals implements Component {
             LongSupplier appliedIndex,
             BooleanSupplier leaderKnown,
             LongFunction<ErrorCode> timeoutReason,
-            Predicate<String> agreedRelease,
             Predicate<Feature> enabledFeature,
             HeapCheck heap,
             Supplier<Condition> condition) {
@@ -111,7 +108,6 @@ public final class Proposals implements Component {
         this.appliedIndex = appliedIndex;
         this.leaderKnown = leaderKnown;
         this.timeoutReason = timeoutReason;
-        this.agreedRelease = agreedRelease;
         this.enabledFeature = enabledFeature;
         this.table = new PendingTable(CAPACITY, runtime.random("request-id").nextInt());
         this.times = new RequestTimes(runtime);
@@ -145,14 +141,6 @@ public final class Proposals implements Component {
         }
         if (readOnly.isPresent()) {
             reply.fail(readOnly.get().refusal());
-            return;
-        }
-        if (!operation.since().isEmpty() && !agreedRelease.test(operation.since())) {
-            // A member that does not know the operation would have to stop.
-            reply.fail(KvorumException.withText(
-                    StatusCode.FAILED_PRECONDITION,
-                    operation + " requires all members to run release " + operation.since() + " or later",
-                    Retry.NEVER));
             return;
         }
         if (caller.isOutside() && !enabledFeature.test(Feature.OUTSIDE_USERS)) {

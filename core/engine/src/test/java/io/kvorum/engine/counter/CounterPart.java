@@ -16,17 +16,11 @@ import java.util.List;
 /** A number that clients raise. It came with release 3.8. */
 public final class CounterPart implements ReplicatedPart {
     /** Adds to the number and answers with the sum. */
-    public static final Operation<Int64Value, Int64Value> ADD =
-            new Operation<>(100, "CounterAdd", Int64Value.parser(), "3.8");
-
-    /** The same by an operation that does not wait for the release: a mistake, which members notice. */
-    public static final Operation<Int64Value, Int64Value> ADD_TOO_EARLY =
-            new Operation<>(101, "CounterAddTooEarly", Int64Value.parser(), "");
+    public static final Operation<Int64Value, Int64Value> ADD = new Operation<>(100, "CounterAdd", Int64Value.parser());
 
     private static final Keyspace KEYSPACE =
             new Keyspace("counter", Keyspace.KeyShape.fixed(1), Keyspace.SizeClass.SMALL);
-    private static final RowKind SUM =
-            new RowKind(100, "counter", KEYSPACE, Bytes.EMPTY, EngineRows.DATA_VERSION + 1, "3.8");
+    private static final RowKind SUM = new RowKind(100, "counter", KEYSPACE, Bytes.EMPTY, EngineRows.DATA_VERSION + 1);
     private static final Bytes KEY = Bytes.utf8("n");
 
     private volatile long number;
@@ -48,7 +42,7 @@ public final class CounterPart implements ReplicatedPart {
 
     @Override
     public List<Handler<?, ?>> handlers() {
-        return List.of(Handler.answering(ADD, this::add), Handler.answering(ADD_TOO_EARLY, this::add));
+        return List.of(Handler.answering(ADD, this::add));
     }
 
     private Int64Value add(Int64Value amount, Turn turn) {

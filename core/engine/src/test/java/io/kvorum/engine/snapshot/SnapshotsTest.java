@@ -53,9 +53,7 @@ class SnapshotsTest {
     private static final List<Keyspace> KEYSPACES = List.of(ROWS, FACTS);
     private static final Schema SCHEMA = new Schema(
             KEYSPACES,
-            List.of(
-                    new RowKind(1, "row", ROWS, Bytes.EMPTY, 1, ""),
-                    new RowKind(2, "fact", FACTS, Bytes.EMPTY, 1, "")));
+            List.of(new RowKind(1, "row", ROWS, Bytes.EMPTY, 1), new RowKind(2, "fact", FACTS, Bytes.EMPTY, 1)));
     private static final AppliedState AT = new AppliedState(42, 3, Membership.EMPTY);
 
     private final Simulation simulation = new Simulation(1);

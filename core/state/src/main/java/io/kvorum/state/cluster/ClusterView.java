@@ -122,14 +122,6 @@ public record ClusterView(
         }
     }
 
-    /** Whether all members know what came with a release, such as {@code 3.8} (R286). */
-    public boolean agreesOn(String release) {
-        ReleaseVersion wanted = ReleaseVersion.parse(release).orElseThrow();
-        return version.flatMap(ReleaseVersion::parse)
-                .filter(agreed -> !wanted.isAbove(agreed))
-                .isPresent();
-    }
-
     /** Whether this is a member that only follows. Cheap: asked for every call. */
     public boolean isLearner(MemberId id) {
         for (int i = 0; i < members.size(); i++) {

@@ -10,25 +10,19 @@ import java.util.Optional;
  * One kind of replicated request.
  *
  * <p>A member that meets a code it does not know stops: to skip what others apply would split the state. So a kind that comes
- * with a later release is proposed only when all members know it.
+ * with a later release is proposed only when its {@code Feature} is enabled.
  *
  * @param <Q> type of the request
  * @param <A> what its caller gets
  * @param code its number in the log, 1 to {@value #CODE_MAX}: never given twice, never changed
  * @param name as it is called in measurements
  * @param parser of the request
- * @param since the version that the cluster must have agreed upon, such as {@code 3.8}; empty if every release knows it
  * @param answer parser of the answer, for whoever sends a request again; empty if the answer is read from the history
  * @param textless whether no request has a text. In others the log may have another text than the caller gave, who can be
  *     within this process: half a surrogate pair has no wire form
  */
 public record Operation<Q extends MessageLite, A>(
-        int code,
-        String name,
-        Parser<Q> parser,
-        String since,
-        Optional<Parser<? extends MessageLite>> answer,
-        boolean textless) {
+        int code, String name, Parser<Q> parser, Optional<Parser<? extends MessageLite>> answer, boolean textless) {
     /** Largest code. */
     public static final int CODE_MAX = Byte.MAX_VALUE;
 
@@ -38,23 +32,18 @@ public record Operation<Q extends MessageLite, A>(
         }
     }
 
-    public Operation(int code, String name, Parser<Q> parser, String since) {
-        this(code, name, parser, since, Optional.empty(), false);
-    }
-
-    /** One that every release knows. */
-    Operation(int code, String name, Parser<Q> parser) {
-        this(code, name, parser, "");
+    public Operation(int code, String name, Parser<Q> parser) {
+        this(code, name, parser, Optional.empty(), false);
     }
 
     /** The same, with answers that are messages. */
     public <M extends MessageLite> Operation<Q, M> answeredBy(Parser<M> newAnswer) {
-        return new Operation<>(code, name, parser, since, Optional.of(newAnswer), textless);
+        return new Operation<>(code, name, parser, Optional.of(newAnswer), textless);
     }
 
     /** The same, with requests that have no texts, so that whoever has one parsed need not parse it again. */
     Operation<Q, A> withoutTexts() {
-        return new Operation<>(code, name, parser, since, answer, true);
+        return new Operation<>(code, name, parser, answer, true);
     }
 
     /** Reads a request as it stands in the log. */

@@ -7,8 +7,8 @@ import io.kvorum.spi.storage.Keyspace.SizeClass;
 import java.util.List;
 
 /**
- * The rows of the state. Whoever adds a kind gives it the next number, the data version and the release that it comes
- * with; nothing here changes otherwise, as it describes what is on disks.
+ * The rows of the state. Whoever adds a kind gives it the next number and a data version, and writes it only
+ * once its {@code Feature} is enabled; nothing here changes otherwise, as it describes what is on disks.
  */
 public final class EngineRows {
     /** Changes of keys: {@code mvccpb.KeyValue} in wire form under its revision (R311), 8 bytes main, {@code _}, 8 bytes sub. */
@@ -68,11 +68,11 @@ public final class EngineRows {
 
     /** All of them, by number. */
     public static final List<RowKind> ALL = List.of(
-            new RowKind(1, "change of a key", KEYS, Bytes.EMPTY, 1, ""),
-            new RowKind(2, "applied entry", FACTS, APPLIED, 1, ""),
-            new RowKind(3, "compaction", FACTS, COMPACTION, 1, ""),
-            new RowKind(4, "finished compaction", FACTS, FINISHED_COMPACTION, 1, ""),
-            new RowKind(5, "lease", LEASES, Bytes.EMPTY, 1, ""),
+            new RowKind(1, "change of a key", KEYS, Bytes.EMPTY, 1),
+            new RowKind(2, "applied entry", FACTS, APPLIED, 1),
+            new RowKind(3, "compaction", FACTS, COMPACTION, 1),
+            new RowKind(4, "finished compaction", FACTS, FINISHED_COMPACTION, 1),
+            new RowKind(5, "lease", LEASES, Bytes.EMPTY, 1),
             kind(6, "member", CLUSTER, MEMBER, 1),
             kind(7, "removed member", CLUSTER, REMOVED_MEMBER, 1),
             kind(8, "cluster version", CLUSTER, CLUSTER_VERSION, 1),
@@ -87,7 +87,7 @@ public final class EngineRows {
             kind(17, "v2 role", V2_USERS, V2_ROLE, 2),
             kind(18, "switch of v2 users", V2_USERS, V2_USER_SWITCH, 2),
             kind(19, "downgrade", CLUSTER, DOWNGRADE, 2),
-            new RowKind(20, "remembered request", REQUESTS, Bytes.EMPTY, 2, ""),
+            new RowKind(20, "remembered request", REQUESTS, Bytes.EMPTY, 2),
             kind(21, "enabled features", CLUSTER, FEATURES, 3));
 
     /** The newest kind of data that this release writes, and the newest that it reads. */
@@ -97,7 +97,7 @@ public final class EngineRows {
     private EngineRows() {}
 
     private static RowKind kind(int number, String name, Keyspace keyspace, byte first, int dataVersion) {
-        return new RowKind(number, name, keyspace, Bytes.wrap(new byte[] {first}), dataVersion, "");
+        return new RowKind(number, name, keyspace, Bytes.wrap(new byte[] {first}), dataVersion);
     }
 
     /** Where these rows are. */

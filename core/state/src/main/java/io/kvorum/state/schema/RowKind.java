@@ -12,10 +12,8 @@ import io.kvorum.spi.storage.Keyspace;
  * @param prefix how their keys begin, and no other's in that keyspace; empty if there are no others
  * @param dataVersion number of the release that it came with: releases that change no kind share one, and storages
  *     say which is the newest that they hold
- * @param since the version that the cluster must have agreed upon before a member writes one, such as {@code 3.8}; empty if
- *     every release knows it
  */
-public record RowKind(int number, String name, Keyspace keyspace, Bytes prefix, int dataVersion, String since) {
+public record RowKind(int number, String name, Keyspace keyspace, Bytes prefix, int dataVersion) {
     /** Largest number. */
     public static final int NUMBER_MAX = Byte.MAX_VALUE;
 

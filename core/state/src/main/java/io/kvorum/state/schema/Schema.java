@@ -2,20 +2,17 @@ package io.kvorum.state.schema;
 
 import io.kvorum.spi.Bytes;
 import io.kvorum.spi.storage.Keyspace;
-import io.kvorum.spi.storage.WriteBatch;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
 
 /** All kinds of rows that one member knows. Immutable, for any thread. */
 public final class Schema {
     private final Map<Keyspace, List<RowKind>> kinds = new LinkedHashMap<>();
     private final Map<Integer, RowKind> byNumber = new HashMap<>();
-    private final List<RowKind> later = new ArrayList<>();
 
     /**
      * @param keyspaces in the order in which their rows go into snapshots
@@ -37,9 +34,6 @@ public final class Schema {
                 }
             }
             neighbours.add(kind);
-            if (!kind.since().isEmpty()) {
-                later.add(kind);
-            }
         }
         kinds.forEach((keyspace, there) -> {
             if (there.isEmpty()) {
@@ -65,30 +59,5 @@ public final class Schema {
     /** The kind of this number; empty if this release does not know it. */
     public Optional<RowKind> numbered(int number) {
         return Optional.ofNullable(byNumber.get(number));
-    }
-
-    /**
-     * Fails if rows are to be written that an older member of the cluster does not know: it could not take over a snapshot.
-     *
-     * @param agreed whether all members know what came with a release
-     * @throws IllegalStateException if a part writes too early; the node must not go on
-     */
-    public void requireAgreed(WriteBatch batch, Predicate<String> agreed) {
-        for (RowKind kind : later) {
-            if (!agreed.test(kind.since())) {
-                requireNone(kind, batch);
-            }
-        }
-    }
-
-    private static void requireNone(RowKind kind, WriteBatch batch) {
-        for (int i = 0; i < batch.size(); i++) {
-            // To remove such rows is right: a cluster that goes back to an older release has to.
-            boolean stored = batch.value(i) != null;
-            if (stored && batch.keyspace(i).equals(kind.keyspace()) && kind.hasKey(batch.key(i))) {
-                throw new IllegalStateException("a row of kind " + kind
-                        + " was written before all members were running release " + kind.since() + " or later");
-            }
-        }
     }
 }

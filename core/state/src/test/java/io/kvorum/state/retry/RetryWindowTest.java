@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 /** What is remembered, and for how long. */
 class RetryWindowTest {
     private static final Operation<StringValue, StringValue> ECHO =
-            new Operation<>(99, "Echo", StringValue.parser(), "").answeredBy(StringValue.parser());
+            new Operation<>(99, "Echo", StringValue.parser()).answeredBy(StringValue.parser());
 
     private final TreeMap<Bytes, Bytes> rows = new TreeMap<>();
     private int executed;

@@ -21,9 +21,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A storage says what it holds, so that no release opens half of it. */
 final class MarkedStorageTest {
     private static final Bytes MARK = Bytes.utf8("dataVersion");
-    private static final RowKind OLD = new RowKind(1, "old", EngineRows.FACTS, Bytes.utf8("old"), 1, "");
-    private static final RowKind NEW = new RowKind(2, "new", EngineRows.FACTS, Bytes.utf8("new"), 7, "");
-    private static final RowKind ELSEWHERE = new RowKind(3, "elsewhere", EngineRows.LEASES, Bytes.EMPTY, 8, "");
+    private static final RowKind OLD = new RowKind(1, "old", EngineRows.FACTS, Bytes.utf8("old"), 1);
+    private static final RowKind NEW = new RowKind(2, "new", EngineRows.FACTS, Bytes.utf8("new"), 7);
+    private static final RowKind ELSEWHERE = new RowKind(3, "elsewhere", EngineRows.LEASES, Bytes.EMPTY, 8);
     private static final List<RowKind> KINDS = List.of(OLD, NEW, ELSEWHERE);
 
     private final HeapStorage storage = new HeapStorage();

@@ -1,12 +1,10 @@
 package io.kvorum.state.schema;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kvorum.spi.Bytes;
 import io.kvorum.spi.storage.Keyspace;
-import io.kvorum.spi.storage.WriteBatch;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -14,9 +12,9 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** What is on disks does not change, and nobody writes what others do not know. */
+/** What is on disks does not change. */
 class SchemaTest {
-    private static final RowKind NEW = new RowKind(100, "news", EngineRows.FACTS, Bytes.utf8("news"), 9, "3.8");
+    private static final RowKind NEW = new RowKind(100, "news", EngineRows.FACTS, Bytes.utf8("news"), 9);
 
     /**
      * Lines are added here and never changed. A new kind has the data version after the last one that ran anywhere, so that the
@@ -25,9 +23,8 @@ class SchemaTest {
     @Test
     void numbersKeyspacesAndReleasesStayAsTheyAre() {
         assertThat(EngineRows.ALL)
-                .extracting(kind ->
-                        kind.number() + " " + kind + ": " + kind.keyspace().name() + " "
-                                + kind.prefix().toUtf8() + kind.since() + " since " + kind.dataVersion())
+                .extracting(kind -> kind.number() + " " + kind + ": "
+                        + kind.keyspace().name() + " " + kind.prefix().toUtf8() + " since " + kind.dataVersion())
                 .containsExactly(
                         "1 change of a key: key  since 1",
                         "2 applied entry: meta engine.applied since 1",
@@ -74,26 +71,12 @@ class SchemaTest {
 
     @Test
     void twoKindsAreNeverTakenForOneAnother() {
-        assertThatThrownBy(() -> schema(with(new RowKind(1, "another", EngineRows.FACTS, Bytes.utf8("x"), 9, ""))))
+        assertThatThrownBy(() -> schema(with(new RowKind(1, "another", EngineRows.FACTS, Bytes.utf8("x"), 9))))
                 .hasMessage("two row kinds have the number 1: change of a key, another");
-        assertThatThrownBy(
-                        () -> schema(with(new RowKind(99, "another", EngineRows.FACTS, Bytes.utf8("engine"), 9, ""))))
+        assertThatThrownBy(() -> schema(with(new RowKind(99, "another", EngineRows.FACTS, Bytes.utf8("engine"), 9))))
                 .hasMessage("the keys of two row kinds overlap: applied entry, another");
         assertThatThrownBy(() -> new Schema(EngineRows.keyspaces(), List.of()))
                 .hasMessageContaining("no row kind is declared for keyspace key");
-    }
-
-    @Test
-    void nothingIsWrittenThatAnOlderMemberDoesNotKnow() {
-        Schema schema = schema(with(NEW));
-        WriteBatch old = new WriteBatch().put(EngineRows.FACTS, EngineRows.APPLIED, Bytes.EMPTY);
-        WriteBatch batch = new WriteBatch().put(EngineRows.FACTS, Bytes.utf8("news"), Bytes.EMPTY);
-        WriteBatch deletion = new WriteBatch().delete(EngineRows.FACTS, Bytes.utf8("news"));
-        assertThatCode(() -> schema.requireAgreed(old, release -> false)).doesNotThrowAnyException();
-        assertThatCode(() -> schema.requireAgreed(deletion, release -> false)).doesNotThrowAnyException();
-        assertThatCode(() -> schema.requireAgreed(batch, "3.8"::equals)).doesNotThrowAnyException();
-        assertThatThrownBy(() -> schema.requireAgreed(batch, release -> false))
-                .hasMessage("a row of kind news was written before all members were running release 3.8 or later");
     }
 
     private static List<RowKind> with(RowKind further) {

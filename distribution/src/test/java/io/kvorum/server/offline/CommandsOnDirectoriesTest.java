@@ -498,7 +498,7 @@ final class CommandsOnDirectoriesTest {
         Files.createDirectories(directory.resolve("full/of"));
         Files.writeString(directory.resolve("file"), "");
         assertThat(CommandRun.utl(directory, command + " -o full"))
-                .isEqualTo(new CommandRun("", "Error: full is not empty; choose a new directory\n", 1));
+                .isEqualTo(new CommandRun("", "Error: full is not empty: it contains of; choose a new directory\n", 1));
         assertThat(CommandRun.utl(directory, command + " -o file"))
                 .isEqualTo(new CommandRun("", "Error: file is a file; choose a new directory\n", 1));
         assertThat(CommandRun.utl(directory, command))

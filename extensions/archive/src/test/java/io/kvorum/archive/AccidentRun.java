@@ -168,6 +168,7 @@ final class AccidentRun {
             case RESTORE -> {
                 stop();
                 clusters.add(new ArchivedCluster(store, 1000L * clusters.size(), age()));
+                settings.put(ArchiveSettings.ACCEPT, cluster().consent());
                 record();
                 leader = newLeader();
             }

@@ -83,7 +83,7 @@ final class AccidentsTest {
     void twoRunningClustersAreAmbiguousAndSpareEachOther() throws IOException {
         Leader original = cluster.lead(SHORT).write(5);
         ArchivedCluster copy = new ArchivedCluster(store, 1000, Duration.ofSeconds(5));
-        Leader rival = copy.lead(SHORT).write(5);
+        Leader rival = copy.replace(SHORT).write(5);
         original.write(5);
         rival.write(100);
         original.write(200);
@@ -96,7 +96,7 @@ final class AccidentsTest {
     @Test
     void aReplacedTimelineIsKeptForTheRetentionAfterItsSuccessorStarts() throws IOException {
         cluster.lead(SHORT).write(5).exporter.stop();
-        Leader successor = new ArchivedCluster(store, 1000, Duration.ofDays(30)).lead(SHORT);
+        Leader successor = new ArchivedCluster(store, 1000, Duration.ofDays(30)).replace(SHORT);
 
         successor.write(25);
         assertThat(cluster.restore(Target.revision(7))).isEqualTo(cluster.position());
@@ -107,7 +107,9 @@ final class AccidentsTest {
     @Test
     void theOperatorResolvesAnAmbiguityByNamingTheRival() throws IOException {
         Leader original = cluster.lead(Map.of()).write(5);
-        new ArchivedCluster(store, 1000, Duration.ofSeconds(5)).lead(Map.of()).write(1);
+        new ArchivedCluster(store, 1000, Duration.ofSeconds(5))
+                .replace(Map.of())
+                .write(1);
         original.write(5).exporter.stop();
 
         cluster.lead(Map.of(
@@ -193,7 +195,7 @@ final class AccidentsTest {
     private ArchivedCluster writeTwoTimelines() throws IOException {
         cluster.lead(Map.of()).write(1).exporter.stop();
         ArchivedCluster restored = new ArchivedCluster(store, 1000, Duration.ofMinutes(1));
-        restored.lead(Map.of()).write(10).exporter.stop();
+        restored.replace(Map.of()).write(10).exporter.stop();
         return restored;
     }
 

@@ -3,6 +3,7 @@ package io.kvorum.archive;
 import com.google.protobuf.ByteString;
 import io.kvorum.api.etcdserverpb.DeleteRangeRequest;
 import io.kvorum.api.etcdserverpb.PutRequest;
+import io.kvorum.archive.catalogue.Catalogue;
 import io.kvorum.archive.format.Archive;
 import io.kvorum.archive.format.ArchiveKey;
 import io.kvorum.archive.format.Inventory;
@@ -48,6 +49,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -171,6 +173,28 @@ final class ArchivedCluster {
     /** Starts a session, which resumes if it can. */
     Leader lead(Map<ConfigKey<?>, String> settings) throws IOException {
         return new Leader(archive, ID, settings).start();
+    }
+
+    /** Like {@link #lead}, with the operator's consent to take over the archive. */
+    Leader replace(Map<ConfigKey<?>, String> settings) throws IOException {
+        Map<ConfigKey<?>, String> consenting = new HashMap<>(settings);
+        consenting.put(ArchiveSettings.ACCEPT, consent());
+        return lead(consenting);
+    }
+
+    /** The value of {@code --archive-accept} with which this cluster takes over the archive. */
+    String consent() {
+        // The store itself may be failing.
+        MemoryStore copy = new MemoryStore();
+        copy.objects.putAll(store.objects);
+        try {
+            return Catalogue.read(new Archive(copy, null))
+                    .lastRecoverable()
+                    .map(last -> last.timeline().id())
+                    .orElse("");
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
     }
 
     final class Leader implements ExportSession, ExporterContext {

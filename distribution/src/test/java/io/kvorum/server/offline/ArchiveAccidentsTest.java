@@ -6,6 +6,8 @@ import io.kvorum.api.etcdserverpb.AlarmRequest;
 import io.kvorum.api.etcdserverpb.AlarmType;
 import io.kvorum.server.Kvorum;
 import io.kvorum.server.TestTimeouts;
+import io.kvorum.spi.volume.Volume;
+import io.kvorum.spi.volume.Volumes;
 import io.kvorum.tck.Await;
 import java.io.IOException;
 import java.io.InputStream;
@@ -144,6 +146,71 @@ final class ArchiveAccidentsTest {
         try (Kvorum server = archiving("restored").start()) {
             awaitArchived(server.client().put("key", "later"));
         }
+    }
+
+    /** A drill and a real recovery have the same flags, so only the operator can tell them apart. */
+    @Test
+    void aRestoredSnapshotReplacesTheArchivesClusterOnlyWithConsent() {
+        try (Kvorum production = archiving("production").start()) {
+            awaitArchived(put(production, "backed up"));
+            ctl(production, "snapshot save backup.db");
+            assertThat(CommandRun.utl(home, "snapshot restore backup.db --data-dir=copy")
+                            .status())
+                    .isZero();
+            try (Kvorum drill = restored("copy").start()) {
+                put(drill, "drill");
+                assertRefused(drill);
+            }
+            awaitArchived(put(production, "later"));
+        }
+        String report = archive("restore", "--snapshot-file=latest.db").out();
+        assertThat(report).contains("restored revision 3 ");
+
+        String timeline = report.replaceFirst("(?s).* from timeline (\\S+).*", "$1");
+        try (Kvorum recovered =
+                restored("copy").setting("archive-accept", timeline).start()) {
+            awaitArchived(put(recovered, "recovered"));
+        }
+        assertThat(archive("restore", "--snapshot-file=recovered.db").out()).contains("from timeline 2-");
+    }
+
+    @Test
+    void thePermissionOfARestoreIsDeletedWithTheMember() throws IOException {
+        try (Kvorum server = archiving("lost").start()) {
+            awaitArchived(put(server, "value"));
+        }
+        assertThat(archive("restore", "--data-dir=restored --wal=file").status())
+                .isZero();
+        Volumes.deleteRecursively(Volume.local(), home.resolve("restored/member"));
+
+        try (Kvorum empty = archiving("restored").start()) {
+            assertRefused(empty);
+        }
+    }
+
+    /** {@code snapshot restore} creates the default log. */
+    private Kvorum.Builder restored(String data) {
+        return Kvorum.embedded()
+                .clientOptions(TestTimeouts::extend)
+                .dataDirectory(home.resolve(data))
+                .port(0)
+                .setting("archive", home.resolve("archive").toUri().toString());
+    }
+
+    private static long put(Kvorum server, String value) {
+        return server.client().put("key", value);
+    }
+
+    private void assertRefused(Kvorum server) {
+        Await.until(
+                () -> metrics(server).contains("\nkvorum_archive_refused 1") || hasSecondTimeline(),
+                60,
+                "a refusal or a second timeline");
+        assertThat(hasSecondTimeline()).as("the archive has a second timeline").isFalse();
+    }
+
+    private boolean hasSecondTimeline() {
+        return Stream.of(home.resolve("archive/timelines").toFile().list()).anyMatch(name -> name.matches("0*2-.*"));
     }
 
     private static String metrics(Kvorum server) {

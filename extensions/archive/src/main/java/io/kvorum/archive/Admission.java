@@ -31,7 +31,8 @@ final class Admission {
     private static final Logger LOG = LoggerFactory.getLogger(Admission.class);
     private static final String REPLACEMENT_ADVICE =
             ". If this cluster has lost its data, restore it with 'kvorumutl archive restore'."
-                    + " Otherwise choose another location with --archive. To replace that cluster, and let retention delete its data";
+                    + " If it is a copy or another cluster, choose another location with --archive. To replace that"
+                    + " cluster, as after restoring a snapshot of it, and let retention delete its data";
 
     private final long clusterId;
     private final long previousClusterId;
@@ -100,7 +101,7 @@ final class Admission {
     }
 
     /** Refuses a new timeline unless the archive is this cluster's, or this cluster is provably the successor of the archive's owner. */
-    void checkNewTimeline(Catalogue catalogue, Claim claim, ExportPosition start) throws IOException {
+    void checkNewTimeline(Catalogue catalogue, Claim claim) throws IOException {
         Optional<Inventory> last = catalogue.lastRecoverable();
         if (claim.own().isPresent()) {
             return;
@@ -110,7 +111,7 @@ final class Admission {
                     catalogue, claim.acknowledged().get(), claim.parent().isPresent());
         } else if (last.isEmpty()) {
             checkEmptyArchive();
-        } else if (!isSuccessor(catalogue, last.get().timeline(), start)) {
+        } else if (!isSuccessor(catalogue, last.get().timeline())) {
             requireConsent(
                     "",
                     last.get().timeline().id(),
@@ -170,12 +171,10 @@ final class Admission {
         }
     }
 
-    private boolean isSuccessor(Catalogue catalogue, Timeline owner, ExportPosition start) throws IOException {
+    /** A revision bump proves nothing, because a copy that was restored for a test has one too. */
+    private boolean isSuccessor(Catalogue catalogue, Timeline owner) throws IOException {
         boolean isNamed = previousClusterId != clusterId && previousClusterId == owner.clusterId();
-        // An entry adds at most one revision, so only a restore gives a cluster more revisions than entries.
-        boolean isRestored = start.revision() > start.index() + 1;
         return isNamed
-                || isRestored
                 || RestoreReceipt.read(dataDirectory)
                         .map(RestoreReceipt::timelineId)
                         .flatMap(catalogue::timeline)

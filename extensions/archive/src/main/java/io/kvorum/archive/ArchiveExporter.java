@@ -193,8 +193,7 @@ final class ArchiveExporter implements Exporter {
         Optional<History> parent = own.or(() -> catalogue.current().filter(this::mayBeOldCopy))
                 .filter(history -> (wasOpen && own.isPresent()) || continues(history, snapshot));
         admit(() -> admission.checkArchive(archive, catalogue));
-        admit(() -> admission.checkNewTimeline(
-                catalogue, new Admission.Claim(acknowledged, own, parent), snapshot.position()));
+        admit(() -> admission.checkNewTimeline(catalogue, new Admission.Claim(acknowledged, own, parent)));
         // Runs retention before the first write, which would fail if the store is full.
         own.map(History::head)
                 .filter(Inventory::isRecoverable)

@@ -10,7 +10,8 @@ public final class RestoreReport {
     public static String of(String file, String directory, MemberId member, long clusterId) {
         return "restored " + file + " into " + directory + " for member " + member + " of cluster "
                 + Long.toHexString(clusterId) + System.lineSeparator()
-                + "if this cluster replaces one that used --archive and had another ID, start every member with"
-                + " --archive-previous-cluster=OLD_ID, or the continuous backup stops; \"kvorumutl archive list\" shows that ID";
+                + "if this cluster replaces one that used --archive, the continuous backup stops unless every member starts"
+                + " with --archive-previous-cluster=OLD_ID, or, if the ID is unchanged, with --archive-accept=CURRENT_TIMELINE;"
+                + " \"kvorumutl archive list\" shows both";
     }
 }

@@ -17,10 +17,15 @@ import java.util.regex.Pattern;
  * @param locationHash empty in format 1
  */
 public record RestoreReceipt(String timelineId, String locationHash) {
-    /** The file's name in the data directory. */
+    /** The file's name. */
     public static final String FILE = "archive-origin";
 
     private static final Pattern LINE = Pattern.compile("[12] (\\S+) ?(\\S*)\n");
+
+    /** The file is among the member's own, so that a later member in the same data directory does not inherit the permission. */
+    public static Path fileIn(Path dataDirectory) {
+        return dataDirectory.resolve("member").resolve(FILE);
+    }
 
     /** The content of the file. */
     public static byte[] encode(Timeline source, String location) {
@@ -29,7 +34,8 @@ public record RestoreReceipt(String timelineId, String locationHash) {
 
     /** Empty if the file is missing or unusable. */
     public static Optional<RestoreReceipt> read(Path dataDirectory) throws IOException {
-        Path file = dataDirectory.resolve(FILE);
+        // Earlier releases wrote it at the top of the data directory.
+        Path file = Files.exists(fileIn(dataDirectory)) ? fileIn(dataDirectory) : dataDirectory.resolve(FILE);
         if (Files.notExists(file) || Files.isDirectory(file)) {
             return Optional.empty();
         }

@@ -82,7 +82,7 @@ final class ArchiveRestore {
                     NewHistory.begin(state, founders, bump, batch);
                     state.storage().apply(batch);
                 }));
-        Path receipt = invocation.file(destination.directory()).resolve(RestoreReceipt.FILE);
+        Path receipt = RestoreReceipt.fileIn(invocation.file(destination.directory()));
         Volumes.replace(
                 Volume.local(), receipt, RestoreReceipt.encode(point.timeline().timeline(), archive.location()));
         report.add("created " + destination.directory() + " for member " + member.memberId() + " of cluster "

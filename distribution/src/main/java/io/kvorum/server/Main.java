@@ -15,6 +15,7 @@ import io.kvorum.server.config.setting.LogSettings;
 import io.kvorum.server.config.setting.MemberSettings;
 import io.kvorum.server.config.source.ConfigurationException;
 import io.kvorum.server.config.source.Problem;
+import io.kvorum.server.directory.DatabaseLink;
 import io.kvorum.server.guice.CustomModules;
 import io.kvorum.server.logging.LogOutputs;
 import io.kvorum.server.logging.ProcessLogging;
@@ -28,6 +29,7 @@ import io.kvorum.server.runtime.SystemClock;
 import io.kvorum.server.wiring.Node;
 import io.kvorum.server.wiring.Supervisor;
 import io.kvorum.spi.ComponentException;
+import java.nio.file.Path;
 import java.security.Security;
 import java.util.Arrays;
 import java.util.List;
@@ -218,7 +220,7 @@ public final class Main {
         start(supervisor, configuration, systemd, () -> end.closeOnSignal(supervisor::member));
         started.countDown();
         try {
-            return supervisor.supervise(Main::announce).kind() == Stop.Kind.REMOVED ? 0 : 1;
+            return supervisor.supervise(node -> onServing(node, configuration)).kind() == Stop.Kind.REMOVED ? 0 : 1;
         } finally {
             end.withoutSignal();
         }
@@ -255,12 +257,18 @@ public final class Main {
         WarmUp warmUp = new WarmUp(configuration);
         Node node = supervisor.start(warmUp::run);
         started.run();
-        announce(node);
+        onServing(node, configuration);
         systemd.ready();
         warmUp.runBeside(node);
 
         BackgroundPreparation.of(configuration).ifPresent(preparation -> preparation.runBeside(node));
         return node;
+    }
+
+    /** An embedded member gets no link, because its application may copy the data directory file by file. */
+    private static void onServing(Node node, Configuration configuration) {
+        DatabaseLink.createIn(Path.of(configuration.dataDirectory()));
+        announce(node);
     }
 
     private static void announce(Node node) {

@@ -17,6 +17,7 @@ import io.kvorum.testing.TestCluster;
 import io.kvorum.testing.TestMember;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -171,7 +172,7 @@ final class RejoinIT {
         member.process().stop();
         try (Stream<Path> files = Files.walk(data(member))) {
             for (Path file : files.toList()) {
-                Files.copy(file, copy.resolve(data(member).relativize(file)));
+                Files.copy(file, copy.resolve(data(member).relativize(file)), LinkOption.NOFOLLOW_LINKS);
             }
         }
         member.launch();

@@ -11,6 +11,7 @@ import io.kvorum.e2e.fixtures.SmallDisk;
 import io.kvorum.testing.Await;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
@@ -42,7 +43,8 @@ final class ReplacementIT {
 
             machine.kill();
             try (Stream<Path> files = Files.walk(machine.data())) {
-                for (Path file : files.filter(Files::isRegularFile).toList()) {
+                for (Path file : files.filter(path -> Files.isRegularFile(path, LinkOption.NOFOLLOW_LINKS))
+                        .toList()) {
                     Files.write(file, new byte[0]);
                 }
             }

@@ -8,6 +8,7 @@ import io.kvorum.client.EtcdClient;
 import io.kvorum.e2e.fixtures.PackagedServer;
 import io.kvorum.e2e.fixtures.RealEtcd;
 import io.kvorum.e2e.fixtures.ServerProcess;
+import io.kvorum.server.Kvorum;
 import io.kvorum.server.offline.MemberFiles;
 import io.kvorum.server.offline.MemberIdentity;
 import io.kvorum.server.offline.Place;
@@ -26,6 +27,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -133,6 +136,49 @@ final class EtcdDirectoryIT {
             }
         };
         return new Migration(intercepted, place()).fromEtcd(output("new"), false);
+    }
+
+    /** Scripts test for the file with {@code -f}, and would replace a member that lacks it. */
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void theDatabaseFileOfKvorumExistsButCannotBeCopiedOrUsedByEtcd() {
+        // An embedded member leaves the text that earlier releases wrote.
+        Kvorum.embedded()
+                .dataDirectory(directory.resolve("data"))
+                .port(0)
+                .start()
+                .close();
+        try (ServerProcess server =
+                        ServerProcess.in(directory, "--data-dir=data").start();
+                EtcdClient client = EtcdClient.of(server.endpoint())) {
+            client.put("key", "value");
+            server.stop();
+        }
+
+        assertThat(shell("test -f data/member/snap/db && echo exists")).isEqualTo("exists\n");
+        assertThat(shell("cp data/member/snap/db backup.db || echo failed")).endsWith("failed\n");
+        for (EtcdRelease release : EtcdRelease.values()) {
+            String client = "http://127.0.0.1:" + ServerProcess.freePort();
+            assertThat(run(new ProcessBuilder(
+                            release.program().toString(),
+                            "--data-dir=data",
+                            "--listen-client-urls=" + client,
+                            "--advertise-client-urls=" + client,
+                            "--listen-peer-urls=http://127.0.0.1:" + ServerProcess.freePort())))
+                    .contains("member/snap/db");
+        }
+        assertThat(shell("cp -r data copy")).isEmpty();
+        try (Kvorum copy = Kvorum.embedded()
+                .dataDirectory(directory.resolve("copy"))
+                .port(0)
+                .start()) {
+            assertThat(copy.client().get("key")).contains("value");
+        }
+        assertThat(shell("cp copy/member/snap/db backup.db || echo failed")).endsWith("failed\n");
+    }
+
+    private String shell(String command) {
+        return run(new ProcessBuilder("sh", "-c", command));
     }
 
     private void writeOneKey(EtcdRelease release) {

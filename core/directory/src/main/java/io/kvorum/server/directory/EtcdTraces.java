@@ -30,6 +30,7 @@ final class EtcdTraces {
         Path file = database(places);
         return places.exists(file)
                 && !places.volume().isDirectory(file)
+                && !DatabaseLink.isAt(file)
                 && !isEmpty(places, file)
                 && !hasNotice(places, file);
     }
@@ -43,20 +44,20 @@ final class EtcdTraces {
         }
     }
 
-    private static boolean hasNotice(MemberPlaces places, Path file) throws IOException {
+    static boolean hasNotice(MemberPlaces places, Path file) throws IOException {
         return places.sizeOf(file) == DATABASE.length() && places.textOf(file).equals(Optional.of(DATABASE));
     }
 
     /** Creates a placeholder {@code snap/db}, so that etcd tooling sees that a member has started here. */
     static void leaveIn(MemberPlaces places) throws IOException {
         Path database = database(places);
-        if (!places.exists(database) || isEmpty(places, database)) {
+        if (!places.exists(database) || (!DatabaseLink.isAt(database) && isEmpty(places, database))) {
             Volumes.createDirectoryDurably(places.volume(), database.getParent());
             places.update(database, DATABASE);
         }
     }
 
-    private static Path database(MemberPlaces places) {
+    static Path database(MemberPlaces places) {
         return places.member().resolve("snap").resolve("db");
     }
 }

@@ -456,6 +456,35 @@ final class CommandsOnDirectoriesTest {
         }
     }
 
+    /** As when every machine follows the same runbook, or a shared configuration still has the flag. */
+    @Test
+    void aForcedMemberDoesNotServeBesideAListedOneThatIsAlsoAlone() throws IOException {
+        assertThat(restore("--data-dir=data").status()).isZero();
+        String url;
+        try (Socket free = new Socket()) {
+            url = unservedUrl(free);
+        }
+        String own = " --name=n2 --initial-cluster=n2=" + url + " --initial-advertise-peer-urls=" + url;
+        assertThat(restore("--data-dir=other" + own).status()).isZero();
+        String list = "n1=http://127.0.0.1:1,n2=" + url;
+        Kvorum.Builder second = firstOf(list)
+                .dataDirectory(directory.resolve("other"))
+                .setting("name", "n2")
+                .setting("listen-peer-urls", url)
+                .setting("initial-advertise-peer-urls", url)
+                .setting("force-new-cluster", "true");
+        Kvorum.Builder first = firstOf(list).setting("force-new-cluster", "true");
+        try (Kvorum running = second.start()) {
+            assertThatThrownBy(() -> first.start().close())
+                    .hasMessageContaining(url + " is also running as a cluster of one");
+        }
+
+        first.start().close();
+        try (Kvorum running = second.start()) {
+            assertThatThrownBy(() -> firstOf(list).start().close()).hasMessageContaining("is also running");
+        }
+    }
+
     private static String unservedUrl(Socket socket) throws IOException {
         socket.bind(new InetSocketAddress("127.0.0.1", 0));
         return "http://127.0.0.1:" + socket.getLocalPort();

@@ -17,7 +17,8 @@ import java.util.List;
 
 /**
  * Refuses to serve as a cluster of one if the settings list several members: each of them might do the same. {@code --force-new-cluster}
- * overrides that, also for later starts, because the operator has then chosen this member's data.
+ * overrides that, also for later starts, because the operator has then chosen this member's data, unless another listed member runs
+ * alone too.
  */
 public record InitialClusterCheck(Configuration configuration, NodeIdentity identity, DataDirectory directory) {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
@@ -28,9 +29,11 @@ public record InitialClusterCheck(Configuration configuration, NodeIdentity iden
         if (!listed.areSeveral() || !hasAlwaysBeenAlone(current)) {
             return;
         }
-        if (configuration.get(MemberSettings.FORCE_NEW_CLUSTER)) {
+        if (configuration.get(MemberSettings.FORCE_NEW_CLUSTER)
+                || directory.textOf(Mark.ALONE).isPresent()) {
+            requireNoOtherAlone(listed);
             directory.mark(Mark.ALONE, "");
-        } else if (directory.textOf(Mark.ALONE).isEmpty() && !awaitsJoiners(listed)) {
+        } else if (!awaitsJoiners(listed)) {
             throw new ComponentException("--initial-cluster lists several members, but this member has the data of a"
                     + " cluster of one, so they would serve different data. To keep this member's data, stop the others"
                     + " and move only their data away, start this one without --initial-cluster, run \"kvorumctl member update "
@@ -44,6 +47,22 @@ public record InitialClusterCheck(Configuration configuration, NodeIdentity iden
                     + " To found the listed cluster without this data, stop all listed members, move "
                     + Path.of(configuration.dataDirectory(), "member")
                     + " away on each (and --wal-dir, if set), and start them");
+        }
+    }
+
+    /** The flag may have been set on every machine. Each listens for peers before it asks, so two that start together cannot both pass. */
+    private void requireNoOtherAlone(ListedMembers listed) {
+        try (PeerInquiry inquiry = new PeerInquiry(configuration, Path.of(configuration.dataDirectory()))) {
+            for (String url : listed.urlsOfOthers()) {
+                if (inquiry.askMembersIfRunning(List.of(url), TIMEOUT).stream()
+                        .anyMatch(peer -> peer.members().size() == 1)) {
+                    throw new ComponentException(
+                            "--initial-cluster lists several members, and the one at " + url
+                                    + " is also running as a cluster of one, so they would serve different data. Use"
+                                    + " --force-new-cluster on only one member: stop the others, move their data away, and add"
+                                    + " them with \"kvorumctl member add\". To run separate clusters, remove --initial-cluster");
+                }
+            }
         }
     }
 

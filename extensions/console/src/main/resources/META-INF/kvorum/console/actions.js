@@ -37,6 +37,7 @@ export async function moveLeader(others) {
 
 /** @param {string} revision the present one */
 export async function compact(revision) {
+    let result = 'Compacted.';
     const done = await ask({
         title: 'Compact the history?',
         text:
@@ -44,9 +45,15 @@ export async function compact(revision) {
             ' Keys keep their current value. Defragment afterwards to free the disk space.',
         action: 'Compact',
         danger: true,
-        run: () => administer('kv/compaction', {revision, physical: true}),
+        run: () =>
+            administer('kv/compaction', {revision, physical: true}).catch(error => {
+                if (!/has been compacted/.test(error.message)) {
+                    throw error;
+                }
+                result = 'The history is already compacted.';
+            }),
     });
-    done && say('Compacted.');
+    done && say(result);
 }
 
 /** @param {string} name of the member that serves this page: others are asked at their own */

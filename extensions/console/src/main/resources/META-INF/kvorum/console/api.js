@@ -6,6 +6,7 @@ const LIMIT_MILLISECONDS = 60_000;
 /** Numbers of gRPC's codes. */
 export const Code = {
     INVALID: 3,
+    DEADLINE: 4,
     NOT_FOUND: 5,
     DENIED: 7,
     EXHAUSTED: 8,
@@ -28,6 +29,8 @@ export class CallError extends Error {
         this.wantsLogin = this.isStale || code === Code.UNAUTHENTICATED || NO_SESSION.test(message);
         if (this.wantsLogin) {
             this.message = session.user === null ? 'You are not logged in.' : 'Your session has expired.';
+        } else if (code === Code.DEADLINE) {
+            this.message = 'The request timed out.';
         }
     }
 
@@ -42,6 +45,8 @@ export const noResponse = () => new CallError('This member does not respond.', C
 export const session = {
     user: null,
     token: null,
+    /** A random number that marks the user's history entries, or null. It is no secret. */
+    id: null,
     /** Counts the users who have left, by logging out or because another has logged in. */
     generation: 0,
     /** Whether the user has cancelled a login and done nothing since. Requests then fail without asking again. */
@@ -52,7 +57,8 @@ export const session = {
     changed: () => {},
     set(user, token) {
         const hasLeft = this.user !== null && this.user !== user;
-        Object.assign(this, {user, token, generation: this.generation + Number(hasLeft)});
+        const id = user === null ? null : hasLeft ? Math.random() : (this.id ?? Math.random());
+        Object.assign(this, {user, token, id, generation: this.generation + Number(hasLeft)});
         this.changed(hasLeft);
     },
 };

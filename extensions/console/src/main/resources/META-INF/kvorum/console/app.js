@@ -3,7 +3,7 @@ import {button, element, replace} from './dom.js';
 import {post, session} from './api.js';
 import {read} from './bytes.js';
 import {ask, field, say} from './dialog.js';
-import {hasUnsavedText, mayDiscard} from './edit.js';
+import {hasUnsavedText, mayDiscard} from './draft.js';
 import {follow, poll} from './live.js';
 import {keysPage} from './keys.js';
 import {watchPage} from './watch.js';
@@ -59,12 +59,17 @@ function decoded(text) {
     }
 }
 
-/** Removes all that a user has seen or typed, including the key in the address. */
+/** An address may name a key, so each history entry belongs to the session that visited it. Other sessions get only its page. */
+function claimAddress() {
+    const isForeign = history.state !== null && history.state !== session.id;
+    history.replaceState(session.id, '', isForeign ? location.hash.split('/', 2).join('/') || '#/keys' : undefined);
+}
+
+/** Removes all that a user has seen or typed. */
 function forget() {
     [page, ...background.values()].forEach(one => one.close?.());
     background.clear();
     document.querySelectorAll('dialog, .said').forEach(node => node.remove());
-    history.replaceState(null, '', `#/${name}`);
     name = page = null;
     go();
 }
@@ -95,7 +100,7 @@ async function login() {
 }
 
 async function logout() {
-    if (await mayDiscard()) {
+    if (await mayDiscard(main)) {
         session.set(null, null);
         say('Logged out.');
     }
@@ -103,6 +108,7 @@ async function logout() {
 
 session.changed = hasLeft => {
     replace(user, session.user !== null && [element('span', {}, session.user), button('Log out', logout)]);
+    claimAddress();
     hasLeft && forget();
     poll();
 };
@@ -120,6 +126,45 @@ addEventListener('keydown', event => {
         field.select();
     }
 });
-addEventListener('hashchange', async () => ((await mayDiscard()) ? go() : history.pushState(null, '', address)));
-addEventListener('beforeunload', event => hasUnsavedText() && event.preventDefault());
+
+/** The second click of a double-click would press whichever button the first one has put under the pointer. */
+addEventListener(
+    'click',
+    event => {
+        if (event.detail > 1 && event.target.closest('button')) {
+            event.preventDefault();
+            event.stopPropagation();
+        }
+    },
+    {capture: true},
+);
+
+/** In Firefox, a link to the current address erases the entry's owner without an event. */
+addEventListener('click', event => {
+    if (event.target.closest('a')?.href === location.href && !event.ctrlKey && !event.metaKey && !event.shiftKey) {
+        event.preventDefault();
+    }
+});
+addEventListener('popstate', claimAddress);
+addEventListener('hashchange', async () => ((await mayDiscard(main)) ? go() : history.pushState(session.id, '', address)));
+addEventListener('beforeunload', event => hasUnsavedText(document) && event.preventDefault());
+
+/** The back/forward cache would bring the page back with its token and its data. */
+addEventListener('pagehide', () => {
+    session.token = session.id = null;
+    document.body.replaceChildren();
+});
+addEventListener('pageshow', ({persisted}) => {
+    if (persisted) {
+        claimAddress();
+        location.reload();
+    }
+});
+
+// A reload hands its address on to the next session, because it is already on the screen.
+if (history.state !== null && performance.getEntriesByType('navigation')[0]?.type === 'reload') {
+    session.id = Math.random();
+    history.replaceState(session.id, '');
+}
+claimAddress();
 go();

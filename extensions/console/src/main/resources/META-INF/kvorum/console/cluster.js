@@ -1,5 +1,5 @@
 /** The cluster as this member sees it, and what may be done with it. */
-import {button, element, figure, replace, table} from './dom.js';
+import {button, element, figure, patch, table} from './dom.js';
 import {call, get} from './api.js';
 import {compact, defragment, disarm, moveLeader} from './actions.js';
 import {backupView} from './backup.js';
@@ -12,6 +12,9 @@ import {size} from './value.js';
 
 /** Readings that the plots show: ten minutes. */
 const READINGS = 300;
+
+/** A member that resumes after a pause reports no quorum or no leader until it has reconnected. Such a state must last this long. */
+const RECONNECT_MILLISECONDS = 1500;
 
 const ALARMS = {
     NOSPACE: 'The database has reached its quota, so writes are rejected. Compact, defragment, then disarm.',
@@ -68,30 +71,26 @@ export function clusterPage() {
     const parts = [alarms, facts, members, backup, latencies];
     const node = element('div.page', {}, element('h1', {}, 'Cluster'), trouble, elsewhere, state, parts);
     let last = null;
-    let shown = '';
+    /** Since when the member reports no quorum or no leader, or null. The first response is shown in any case. */
+    let cutOffAt = -Infinity;
     let others = [];
     let kvorumVersion = null;
 
+    /** @returns {Promise<boolean>} whether the page now shows the current state */
     async function read() {
         const [status, health] = await Promise.all([call('maintenance/status'), call('kvorum/cluster/health')]);
-        const view = healthView(health);
-        if (!view.isEqualNode(state.firstChild)) {
-            replace(state, view);
+        cutOffAt = ['NO_QUORUM', 'NO_LEADER'].includes(health.state) ? (cutOffAt ?? performance.now()) : null;
+        if (cutOffAt !== null && performance.now() - cutOffAt < RECONNECT_MILLISECONDS) {
+            return false;
         }
-        // Drawn again only after a change, so that a button keeps the focus.
+        patch(state, healthView(health));
         const conditions = (health.members ?? [])
             .map(({member, condition}) => ({name: '', ...member, condition}))
             .sort((one, other) => one.name.localeCompare(other.name, 'en', {numeric: true}));
-        const now = JSON.stringify([status, conditions, kvorumVersion]);
-        if (now !== shown) {
-            shown = now;
-            draw(status, conditions, alarmsIn(status));
-        }
+        draw(status, conditions, alarmsIn(status));
         const leader = others.find(member => member.ID === status.leader);
-        const archive = backupView(last?.series, leader && consolesOf([leader]));
-        if (!archive?.isEqualNode(backup.firstChild)) {
-            replace(backup, archive);
-        }
+        patch(backup, backupView(last?.series, leader && consolesOf([leader])));
+        return true;
     }
 
     async function measure() {
@@ -114,8 +113,7 @@ export function clusterPage() {
         let isCurrent = false;
         try {
             await measure();
-            await read();
-            isCurrent = true;
+            isCurrent = await read();
         } finally {
             // The last known state would be misleading.
             state.hidden = !isCurrent;
@@ -125,7 +123,7 @@ export function clusterPage() {
 
     function outdated(error) {
         const hint = error && others.length > 0 ? element('p.quiet', {}, 'Meanwhile, open ', consolesOf(others), '.') : null;
-        hint?.isEqualNode(elsewhere.firstChild) || replace(elsewhere, hint);
+        patch(elsewhere, hint);
     }
 
     function draw(status, all, raised) {
@@ -134,7 +132,7 @@ export function clusterPage() {
         const leads = status.leader === own;
         const reachable = member => !['UNREACHABLE', 'NOT_STARTED', 'BEING_REPLACED'].includes(member.condition);
         others = all.filter(member => member.ID !== own && reachable(member));
-        replace(
+        patch(
             facts,
             element(
                 'dl.figures',
@@ -171,7 +169,7 @@ export function clusterPage() {
                 .filter(error => !/alarm:|etcdserver: no leader/.test(error))
                 .map(error => problem(new Error(error))),
         );
-        replace(
+        patch(
             alarms,
             raised.map(alarm =>
                 element(
@@ -187,7 +185,7 @@ export function clusterPage() {
         const voters = all
             .filter(member => member.ID !== own && !member.isLearner)
             .map(member => ({ID: member.ID, name: nameOf(all, member.ID), reachable: reachable(member)}));
-        replace(
+        patch(
             members,
             element(
                 'section',

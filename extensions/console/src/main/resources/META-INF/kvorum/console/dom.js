@@ -19,7 +19,8 @@ function fill(node, classes, properties, children) {
     node.classList.add(...classes);
     for (const [name, value] of Object.entries(properties)) {
         if (typeof value === 'function') {
-            node.addEventListener(name, value);
+            // A property, so that patch can copy it. Returning false would cancel the event.
+            node['on' + name] = event => void value(event);
         } else if (value !== false && value !== null && value !== undefined) {
             node.setAttribute(name, value === true ? '' : value);
         }
@@ -28,14 +29,42 @@ function fill(node, classes, properties, children) {
     return node;
 }
 
+const present = children => children.flat(Infinity).filter(child => child !== null && child !== undefined && child !== false);
+
+/** One at a time, because a call takes a limited number of arguments. */
 function append(node, children) {
-    node.append(...children.flat(Infinity).filter(child => child !== null && child !== undefined && child !== false));
+    present(children).forEach(child => node.append(child));
 }
 
 /** Replaces all that an element has. */
 export function replace(node, ...children) {
     node.replaceChildren();
     append(node, children);
+}
+
+/**
+ * Like {@link replace}, but changes only what differs, so that the focus, a selection and a click in progress survive. The
+ * children must be new, and their only listener may be click.
+ */
+export function patch(node, ...children) {
+    const old = [...node.childNodes];
+    const wanted = present(children).map(child => (child instanceof Node ? child : new Text(child)));
+    wanted.forEach((child, index) => (old[index] ? patchChild(old[index], child) : node.append(child)));
+    old.slice(wanted.length).forEach(child => child.remove());
+}
+
+function patchChild(old, wanted) {
+    // A control must not turn into another one while it has the focus.
+    if (old.nodeName !== wanted.nodeName || (old.matches?.('a, button') && !old.isEqualNode(wanted))) {
+        old.replaceWith(wanted);
+    } else if (old instanceof Text) {
+        old.data === wanted.data || (old.data = wanted.data);
+    } else {
+        old.getAttributeNames().forEach(name => wanted.hasAttribute(name) || old.removeAttribute(name));
+        [...wanted.attributes].forEach(({name, value}) => old.getAttribute(name) === value || old.setAttribute(name, value));
+        old.onclick = wanted.onclick;
+        patch(old, [...wanted.childNodes]);
+    }
 }
 
 /**
@@ -60,7 +89,21 @@ export function reconcile(parent, items, create, update = () => {}) {
     }
 }
 
-export const button = (text, click, style = 'plain') => element('button.' + style, {type: 'button', click}, text);
+/** @param action may return a promise; the button ignores clicks until it is settled */
+export function button(text, action, style = 'plain') {
+    let isBusy = false;
+    async function click() {
+        if (!isBusy) {
+            isBusy = true;
+            try {
+                await action();
+            } finally {
+                isBusy = false;
+            }
+        }
+    }
+    return element('button.' + style, {type: 'button', click}, text);
+}
 
 /** An item of a dl.figures. */
 export const figure = (title, value, more, extra) =>

@@ -2,10 +2,12 @@
 import {button, element, replace} from './dom.js';
 import {call} from './api.js';
 import {fromBase64, fromText, hex, read, show, toBase64, toText} from './bytes.js';
-import {ask, field, problem, say} from './dialog.js';
-import {compact, faultIn, indent, isJson} from './json.js';
+import {ask, field, problem, say, waiting} from './dialog.js';
+import {mayDiscard} from './draft.js';
+import {compact, faultIn, indent, isJson, unindent} from './json.js';
 import {difference} from './diff.js';
 import {changeView} from './history.js';
+import {addressOf} from './tree.js';
 import {formOf} from './value.js';
 
 /**
@@ -52,7 +54,15 @@ class Typed {
             }
             return digits.replace(/../g, pair => String.fromCharCode(parseInt(pair, 16)));
         }
-        return fromText(this.oneLine && faultIn(text) === null ? compact(text) : this.withLineEnds(text));
+        if (this.oneLine && faultIn(text) === null) {
+            return fromText(compact(text));
+        }
+        return fromText(this.oneLine && this.isMostlyKept(text) ? unindent(text) : this.withLineEnds(text));
+    }
+
+    /** Whether most lines are still the editor's. Otherwise the layout is the user's own. */
+    isMostlyKept(text) {
+        return 2 * difference(this.text, text).filter(({kind}) => kind === 'same').length > text.split('\n').length;
     }
 
     /** A line keeps its end, or gets that of the line that it replaces or follows. */
@@ -77,28 +87,19 @@ class Typed {
     }
 }
 
-export function hasUnsavedText() {
-    const area = document.querySelector('.editor textarea');
-    return area !== null && area.value !== area.defaultValue;
-}
-
-/** Asks before an editor with unsaved text is removed. @returns {Promise<boolean>} */
-export const mayDiscard = async () =>
-    !hasUnsavedText() ||
-    ask({title: 'Discard your changes?', text: 'The value that you edited is not saved.', action: 'Discard', danger: true});
-
 /** An editor in place of the value. @param {function} end called when it is to go */
 export function editor(key, row, end) {
     const typed = new Typed(fromBase64(row.value));
-    const area = element('textarea', {
+    const area = element('textarea.draft', {
         'aria-label': 'Value',
         spellcheck: 'false',
         rows: Math.min(30, typed.text.split('\n').length + 2),
         keydown: event => {
             if (event.key === 'Enter' && (event.ctrlKey || event.metaKey)) {
                 save(row);
-            } else if (event.key === 'Escape' && area.value === area.defaultValue) {
-                end();
+            } else if (event.key === 'Escape' && !event.isComposing) {
+                event.preventDefault(); // It would also close the question.
+                cancel();
             }
         },
     });
@@ -116,12 +117,22 @@ export function editor(key, row, end) {
                 typed.bytes ? 'Bytes as hexadecimal digits' : typed.oneLine ? 'JSON, stored on one line' : '',
             ),
             element('span.space'),
-            button('Cancel', end),
+            button('Cancel', cancel),
             button('Save', () => save(row), 'main'),
         ),
         trouble,
         area,
     );
+
+    async function cancel() {
+        !area.readOnly && (await mayDiscard(node)) && end();
+    }
+
+    /** A request that was sent cannot be cancelled, and text that is typed meanwhile would be lost. */
+    function setSaving(isSaving) {
+        area.readOnly = isSaving;
+        node.querySelectorAll('button').forEach(one => (one.disabled = isSaving));
+    }
 
     async function save(base, asText = false) {
         if (area.readOnly) {
@@ -133,14 +144,14 @@ export function editor(key, row, end) {
             trouble.firstChild.append(button('Save as text', () => save(base, true)));
             return;
         }
-        // Text that is typed during the request would be lost.
-        area.readOnly = true;
+        replace(trouble, waiting());
+        setSaving(true);
         try {
             const value = typed.valueOf(area.value);
             const {done, row: now} = await write(key, value, base);
             if (done) {
                 say('Saved.');
-                end();
+                node.isConnected && end();
             } else {
                 replace(
                     trouble,
@@ -150,7 +161,7 @@ export function editor(key, row, end) {
         } catch (error) {
             replace(trouble, problem(error));
         }
-        area.readOnly = false;
+        setSaving(false);
     }
     return node;
 }
@@ -181,21 +192,22 @@ function conflict(mine, row, overwrite, discard) {
 }
 
 /**
- * Asks for a new key.
+ * Asks for a new key, creates it and goes to its page.
  *
  * @param {string} near a key in whose folder it probably comes
  * @param {string} name the whole name, if that is known
- * @returns {Promise<?string>} the key, or null
+ * @returns {Promise<boolean>} whether it was created
  */
 export async function createKey(near, name = near.replace(/[^/]*$/, '')) {
-    const keyInput = element('input', {required: true, autocomplete: 'off', spellcheck: 'false', value: show(name)});
-    const value = element('textarea', {rows: 8, spellcheck: 'false'});
+    const keyInput = element('input.draft', {required: true, autocomplete: 'off', spellcheck: 'false', value: show(name)});
+    const value = element('textarea.draft', {rows: 8, spellcheck: 'false'});
     const seconds = element('input', {type: 'number', min: 1, step: 1, placeholder: 'never'});
     let key = null;
     const done = await ask({
         title: 'New key',
         action: 'Create',
         wide: true,
+        mayCancel: mayDiscard,
         fields: [
             field('Key', keyInput, 'Write non-printable bytes as \\x00, and a backslash as \\\\'),
             field('Value', value),
@@ -217,5 +229,8 @@ export async function createKey(near, name = near.replace(/[^/]*$/, '')) {
             }
         },
     });
-    return done ? key : null;
+    if (done) {
+        location.hash = addressOf(key);
+    }
+    return done;
 }

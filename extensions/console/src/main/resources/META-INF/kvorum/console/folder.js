@@ -1,5 +1,5 @@
 /** A folder: how many keys have its prefix, what is directly in it, and its deletion. */
-import {button, element, empty, reconcile, replace} from './dom.js';
+import {button, element, empty, patch, reconcile, replace} from './dom.js';
 import {call} from './api.js';
 import {breadcrumbs} from './breadcrumbs.js';
 import {rangeOf, show} from './bytes.js';
@@ -35,7 +35,7 @@ export class FolderPage {
         const body = element('div', {}, tools, this.rows, this.foot);
         this.node = element('article', {}, breadcrumbs(prefix, separator), trouble, this.refusal, body);
         this.refresh = loader(trouble, async () => {
-            replace(this.total, keys((await counts([prefix]))[0]));
+            patch(this.total, keys((await counts([prefix]))[0]));
             await this.listing.load();
         });
         this.draw();
@@ -53,7 +53,7 @@ export class FolderPage {
             this.rows,
             entries.map(entry => ({...entry, id: entry.key})),
             entry => this.row(entry),
-            (row, {count}) => count === undefined || replace(row.lastChild, keys(count)),
+            (row, {count}) => count === undefined || patch(row.lastChild, keys(count)),
         );
         const none = readsNothing(this.prefix)
             ? empty('No readable keys', 'This user has no permission to read this folder.')
@@ -65,7 +65,7 @@ export class FolderPage {
               : isLoaded && !entries.length
                 ? none
                 : null;
-        foot?.isEqualNode(this.foot.firstChild) || replace(this.foot, foot);
+        patch(this.foot, foot);
     }
 
     row({key, folder}) {
@@ -79,11 +79,7 @@ export class FolderPage {
     }
 
     async create() {
-        const key = await createKey(this.prefix, this.prefix);
-        if (key !== null) {
-            this.changed();
-            location.hash = addressOf(key);
-        }
+        (await createKey(this.prefix, this.prefix)) && this.changed();
     }
 
     /** Counts again, linearizably, and deletes only if no key has been created since that count. */

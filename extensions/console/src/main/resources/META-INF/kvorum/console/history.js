@@ -10,7 +10,7 @@ import {changesOf} from './stream.js';
 /** Revisions that are read at once. */
 const PAGE = 20;
 
-/** Changes of earlier lives that are shown. */
+/** Changes of earlier lives that are read at once. */
 const EARLIER_MAX = 200;
 
 export class HistoryList {
@@ -82,23 +82,27 @@ export class HistoryList {
         };
     }
 
-    /** What the key was before it was deleted, and created again. */
-    async lookBack(created) {
+    /** Shows the changes before a revision, also from before the key was deleted. */
+    async lookBack(before) {
         replace(this.foot, element('span.quiet', {role: 'status'}, 'Reading the history of the store…'));
         try {
-            const changes = await changesOf(this.key, created, EARLIER_MAX);
-            changes.reverse().forEach((change, index) => {
+            // One more than is shown: the last one is compared with it.
+            const changes = (await changesOf(this.key, before, EARLIER_MAX + 1)).reverse();
+            const shown = changes.slice(0, EARLIER_MAX);
+            shown.forEach((change, index) => {
                 const older = change.version === '1' ? null : changes[index + 1];
                 this.list.append(entry(change, older, false));
             });
             replace(
                 this.foot,
-                element('span.quiet', {}, changes.length ? 'No older values remain.' : 'No earlier values remain.'),
+                changes.length > shown.length
+                    ? button('Show older revisions', () => this.lookBack(shown.at(-1).revision))
+                    : element('span.quiet', {}, changes.length ? 'No older values remain.' : 'No earlier values remain.'),
             );
         } catch (error) {
             replace(
                 this.foot,
-                problem(error, () => this.lookBack(created)),
+                problem(error, () => this.lookBack(before)),
             );
         }
     }

@@ -44,6 +44,9 @@ const isEnd = token => token === '}' || token === ']';
 /** Puts everything on one line, without blanks. */
 export const compact = json => (json.match(TOKEN) ?? []).join('');
 
+/** Removes the white space that {@link indent} adds, and no other, from a text that need not be valid. */
+export const unindent = text => text.replace(/("[^"\\\n]*(?:\\.[^"\\\n]*)*":?)(?:(?<=:) )?|\n */g, '$1');
+
 /** The same data as YAML, for reading. */
 export function toYaml(json) {
     const tokens = json.match(TOKEN) ?? [];

@@ -1,13 +1,15 @@
 /** One key: its value, what is known of it, and its history. */
-import {button, choice, element, empty, replace} from './dom.js';
+import {button, choice, element, empty, patch, replace} from './dom.js';
 import {call} from './api.js';
 import {fromBase64, show, toBase64} from './bytes.js';
 import {ask, say} from './dialog.js';
 import {copy, formOf, formsOf, size, valueView} from './value.js';
-import {createKey, editor, mayDiscard} from './edit.js';
+import {mayDiscard} from './draft.js';
+import {createKey, editor} from './edit.js';
 import {breadcrumbs} from './breadcrumbs.js';
 import {envelopeOf} from './kubernetes.js';
 import {HistoryList} from './history.js';
+import {leaseLink} from './leases.js';
 import {loader} from './live.js';
 
 export class KeyPage {
@@ -56,11 +58,7 @@ export class KeyPage {
                 empty(
                     'This key does not exist',
                     'It was deleted, has expired, or never existed.',
-                    button(
-                        'Create it',
-                        () => createKey(this.key, this.key).then(key => key !== null && this.showLatest()),
-                        'main',
-                    ),
+                    button('Create it', async () => (await createKey(this.key, this.key)) && this.showLatest(), 'main'),
                 ),
                 this.history.node,
             );
@@ -79,8 +77,7 @@ export class KeyPage {
                 fact('Version', row.version),
                 fact('Created in', row.create_revision),
                 fact('Size', size(this.value.length)),
-                row.lease &&
-                    fact('Lease', element('a', {href: '#/leases/' + row.lease}, BigInt(row.lease).toString(16))),
+                row.lease && fact('Lease', leaseLink(row.lease)),
                 fact(
                     'Access',
                     element('a', {href: '#/users/' + encodeURIComponent(show(this.key))}, 'Who can read it?'),
@@ -162,7 +159,7 @@ export class KeyPage {
         }
     }
 
-    /** Tells when the key has changed, and leaves it to the reader when to see it. */
+    /** Tells when the key has changed, and leaves it to the reader when to see it. A key that was missing is shown at once. */
     async look() {
         const answer = await call('kv/range', {key: toBase64(this.key), keys_only: true});
         const now = answer.kvs?.[0]?.mod_revision;
@@ -170,10 +167,12 @@ export class KeyPage {
             'p.news',
             {},
             now ? `Changed in revision ${now}. ` : 'Deleted. ',
-            button('Show', async () => (await mayDiscard()) && this.endEdit()),
+            button('Show', async () => (await mayDiscard(this.body)) && this.endEdit()),
         );
-        if (!this.wantsLatest && !news.isEqualNode(this.news.firstChild)) {
-            replace(this.news, now !== this.row?.mod_revision && news);
+        if (this.row === null && now) {
+            this.showLatest();
+        } else if (!this.wantsLatest) {
+            patch(this.news, now !== this.row?.mod_revision && news);
         }
     }
 }

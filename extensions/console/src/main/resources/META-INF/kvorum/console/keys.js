@@ -1,6 +1,6 @@
 /** The page of keys: the tree or what a search found, and beside it the key or the folder that was chosen. */
 import {button, element, empty, replace} from './dom.js';
-import {Tree, addressOf} from './tree.js';
+import {Tree} from './tree.js';
 import {KeyPage} from './key.js';
 import {FolderPage} from './folder.js';
 import {createKey} from './edit.js';
@@ -29,6 +29,12 @@ export function keysPage(key, isFolder) {
         spellcheck: 'false',
         'data-shortcut': '/',
         input: () => find(input.value.trim()),
+        keydown: event => {
+            if (event.key === 'ArrowDown') {
+                event.preventDefault();
+                (results ? found.querySelector('.row') : tree.node.querySelector('[tabindex="0"]'))?.focus();
+            }
+        },
     });
     const select = element(
         'select',
@@ -56,17 +62,7 @@ export function keysPage(key, isFolder) {
                 {},
                 input,
                 select,
-                button(
-                    'New',
-                    () =>
-                        createKey(shown ?? '').then(created => {
-                            if (created !== null) {
-                                refreshList();
-                                location.hash = addressOf(created);
-                            }
-                        }),
-                    'main',
-                ),
+                button('New', create, 'main'),
             ),
             list,
         ),
@@ -84,6 +80,13 @@ export function keysPage(key, isFolder) {
     }
 
     const refreshList = () => Promise.all([tree.refresh(), results?.refresh()]);
+    const refresh = () => Promise.all([refreshList(), view?.refresh()]);
+
+    async function create() {
+        if (await createKey(shown ?? '')) {
+            refresh();
+        }
+    }
 
     function go(next, folder) {
         shown = next;
@@ -104,7 +107,7 @@ export function keysPage(key, isFolder) {
     return {
         node: page,
         go,
-        refresh: changed => changed && updatePermissions().then(() => Promise.all([refreshList(), view?.refresh()])),
+        refresh: changed => changed && updatePermissions().then(refresh),
         close() {
             tree.collapse('');
             results?.close();

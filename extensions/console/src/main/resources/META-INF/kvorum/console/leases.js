@@ -1,5 +1,5 @@
 /** Leases, the time that they have left, and the keys that go with them. */
-import {button, element, empty, reconcile, replace, table} from './dom.js';
+import {button, element, empty, patch, reconcile, replace, table} from './dom.js';
 import {call} from './api.js';
 import {fromBase64, show} from './bytes.js';
 import {ask, problem, say} from './dialog.js';
@@ -14,10 +14,23 @@ const TITLES = ['Lease', 'Time left', 'Granted', 'Keys', ''];
 const describe = ID => call('lease/timetolive', {ID, keys: true});
 
 /** As etcdctl writes it. */
-const name = id => BigInt.asUintN(64, BigInt(id)).toString(16);
+const name = id => BigInt.asUintN(64, BigInt(id)).toString(16).padStart(16, '0');
 
-/** @param {?string} chosen a lease that another page has named */
-export function leasesPage(chosen) {
+export const leaseLink = id => element('a', {href: '#/leases/' + name(id)}, name(id));
+
+/** @param {?string} wanted the hexadecimal ID of the only lease to show. Any other text is searched for */
+export function leasesPage(wanted) {
+    const chosen = /^[0-9a-f]{1,16}$/i.test(wanted ?? '') ? String(BigInt.asIntN(64, BigInt('0x' + wanted))) : null;
+    const input = element('input', {
+        type: 'search',
+        value: chosen ? null : wanted,
+        placeholder: 'Find leases by ID',
+        'aria-label': 'Find leases',
+        autocomplete: 'off',
+        spellcheck: 'false',
+        'data-shortcut': '/',
+        input: () => refresh(),
+    });
     const trouble = element('div');
     const refusal = element('div');
     const list = table(TITLES, []);
@@ -28,14 +41,17 @@ export function leasesPage(chosen) {
         refresh();
     });
     const foot = element('div.tools', {}, total, more);
-    const node = element('div.page', {}, element('h1', {}, 'Leases'), trouble, refusal, none, list, foot);
+    const tools = !chosen && element('div.tools', {}, input);
+    const node = element('div.page', {}, element('h1', {}, 'Leases'), tools, trouble, refusal, none, list, foot);
     none.hidden = list.hidden = foot.hidden = true;
     let shown = PAGE;
     /** The leases whose keys are all shown, by ID. */
     const expanded = new Set();
 
     const refresh = loader(trouble, async () => {
-        const ids = chosen ? [chosen] : ((await call('lease/leases')).leases ?? []).map(lease => lease.ID);
+        const all = chosen ? [chosen] : ((await call('lease/leases')).leases ?? []).map(lease => lease.ID);
+        const text = input.value.trim().toLowerCase();
+        const ids = all.filter(id => name(id).includes(text));
         // A fixed order, so that a renewal does not move rows under the pointer.
         const first = ids.sort().slice(0, shown);
         const leases = [];
@@ -46,12 +62,13 @@ export function leasesPage(chosen) {
             list.tBodies[0],
             leases.map(lease => ({...lease, id: [lease.ID, lease.grantedTTL, lease.keys?.sort()].join()})),
             lease => table(TITLES, [cells(lease)]).tBodies[0].rows[0],
-            (row, lease) => replace(row.cells[1], left(lease)),
+            (row, lease) => patch(row.cells[1], left(lease)),
         );
-        none.hidden = ids.length > 0;
+        none.hidden = all.length > 0;
         list.hidden = foot.hidden = !none.hidden;
         more.hidden = ids.length <= shown;
-        chosen || replace(total, `${ids.length.toLocaleString('en')} ${ids.length === 1 ? 'lease' : 'leases'}`);
+        const count = `${all.length.toLocaleString('en')} ${all.length === 1 ? 'lease' : 'leases'}`;
+        chosen || patch(total, text ? `${ids.length.toLocaleString('en')} of ${count}` : count);
     });
 
     function cells(lease) {
@@ -71,7 +88,7 @@ export function leasesPage(chosen) {
             );
         }
         return [
-            element('code', {}, name(lease.ID)),
+            element('code', {}, leaseLink(lease.ID)),
             null, // The time left, which each refresh fills in
             lease.grantedTTL ? duration(Number(lease.grantedTTL)) : '',
             keys.length ? shown : element('span.quiet', {}, 'none'),

@@ -72,9 +72,9 @@ async function refresh(target, version) {
     } finally {
         const end = performance.now();
         target.busy = false;
-        // After a login or an outage, the duration says nothing about the store.
-        const wasUndisturbed = target.version?.endsWith(` ${session.token}`);
-        target.refreshAt = wasUndisturbed ? end + Math.min(PAUSE_FACTOR * (end - start), PAUSE_MAX_MILLISECONDS) : 0;
+        // After a login or an outage, the duration says nothing about the store. A monitor is slow when it matters most.
+        const pauses = !target.page.isMonitor && target.version?.endsWith(` ${session.token}`);
+        target.refreshAt = pauses ? end + Math.min(PAUSE_FACTOR * (end - start), PAUSE_MAX_MILLISECONDS) : 0;
     }
 }
 
@@ -85,6 +85,7 @@ function report(error) {
         document.body.classList.toggle('outdated', error !== null);
         const age = currentAt && element('span', {}, ` This page may be out of date since ${currentAt.toLocaleTimeString()}.`);
         replace(banner, error && problem(error));
+        error ?? document.querySelectorAll('.problem.outage').forEach(node => node.remove());
         banner.firstChild?.append(age ?? '', error.wantsLogin ? button('Log in', () => session.login()) : '');
     }
     currentAt = error ? currentAt : new Date();

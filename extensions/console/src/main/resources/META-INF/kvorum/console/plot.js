@@ -1,5 +1,5 @@
 /** A small drawing of how a number went, with the newest one in digits. */
-import {drawing, element, replace} from './dom.js';
+import {drawing, element, patch, replace} from './dom.js';
 
 const WIDTH = 240;
 const HEIGHT = 44;
@@ -31,8 +31,8 @@ export class Plot {
     draw() {
         const last = this.values.at(-1) ?? null;
         const top = Math.max(...this.values.map(value => value ?? 0), 0);
-        this.number.textContent = last === null ? '–' : this.write(last);
-        this.most.textContent = top ? `max ${this.write(top)}` : '';
+        patch(this.number, last === null ? '–' : this.write(last));
+        patch(this.most, top ? `max ${this.write(top)}` : '');
         const places = Math.max(Math.min(this.length, 30), this.values.length);
         const step = WIDTH / (places - 1);
         const start = places - this.values.length;

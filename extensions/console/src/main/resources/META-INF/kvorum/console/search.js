@@ -1,5 +1,5 @@
 /** The keys that contain a text. */
-import {button, element, reconcile, replace} from './dom.js';
+import {button, element, patch, reconcile} from './dom.js';
 import {show} from './bytes.js';
 import {search} from './listing.js';
 import {loader} from './live.js';
@@ -21,7 +21,7 @@ export class SearchResults {
         this.limit = SEARCHED_STEP;
         this.keys = [];
         this.searched = 0;
-        this.rows = element('div.tree');
+        this.rows = element('div.tree', {keydown: moveFocus});
         this.state = element('span');
         this.more = button('Continue searching', () => {
             this.limit += SEARCHED_STEP;
@@ -52,7 +52,7 @@ export class SearchResults {
             if (isLast || this.finishedLimit === undefined || (searched > this.searched && this.finishedLimit < this.limit)) {
                 Object.assign(this, {keys: [...found], searched});
                 this.select(this.selected);
-                replace(
+                patch(
                     this.state,
                     `${found.size.toLocaleString('en')} found in ${searched.toLocaleString('en')} keys. `,
                     isFull ? 'Further matches are not shown.' : !isLast && 'Searching…',
@@ -89,5 +89,14 @@ export class SearchResults {
             name.slice(end, end + CONTEXT),
             name.length > end + CONTEXT && '…',
         ];
+    }
+}
+
+function moveFocus(event) {
+    const {target: row, currentTarget: rows} = event;
+    const next = {ArrowDown: row.nextSibling, ArrowUp: row.previousSibling, Home: rows.firstChild, End: rows.lastChild}[event.key];
+    if (next) {
+        event.preventDefault();
+        next.focus();
     }
 }

@@ -1,8 +1,10 @@
 /** Watches: the changes of a range of keys, as they come. */
-import {CallError, Code, authenticated, connect} from './api.js';
+import {CallError, Code, authenticated, call, connect} from './api.js';
 import {fromBase64, toBase64} from './bytes.js';
 
-const PROGRESS_MILLISECONDS = 200;
+/** Intervals of progress requests. A member ignores them while it is still reading history. */
+const REPLAY_PROGRESS_MILLISECONDS = 200;
+const LIVE_PROGRESS_MILLISECONDS = 1000;
 
 export const behind = revision => (BigInt(revision) + 1n).toString();
 
@@ -26,10 +28,8 @@ export class Watch {
         return new Promise((_, fail) => {
             socket.onopen = () => {
                 this.send({create_request: {...range, start_revision: this.next, prev_kv: !reached}});
-                if (reached) {
-                    // A member forgets the question while it is still reading history.
-                    this.timer = setInterval(() => this.send({progress_request: {}}), PROGRESS_MILLISECONDS);
-                }
+                const interval = reached ? REPLAY_PROGRESS_MILLISECONDS : LIVE_PROGRESS_MILLISECONDS;
+                this.timer = setInterval(() => this.send({progress_request: {}}), interval);
             };
             socket.onmessage = message => this.receive(JSON.parse(message.data), fail);
             socket.onclose = () => fail(new CallError('The connection to this member was lost.', Code.UNAVAILABLE));
@@ -56,6 +56,9 @@ export class Watch {
         } else if (this.handlers.reached) {
             this.close();
             this.handlers.reached(result.header.revision);
+        } else {
+            // An idle watch resumes from here, so a compaction of earlier revisions is no gap.
+            this.next = behind(result.header.revision);
         }
     }
 
@@ -90,27 +93,39 @@ function change({type, kv, prev_kv: before}) {
 }
 
 /**
- * All changes of a key that are not compacted, up to a revision. The member reads its whole history for that.
+ * The changes of a key that the store still has, oldest first. The member reads its whole history for that.
  *
+ * @param {?string} before the first revision that is left out
  * @param {number} most how many are kept: the newest
  */
-export function changesOf(key, before, most, from = '1') {
+export async function changesOf(key, before, most) {
+    const isOlder = one => before === null || BigInt(one.revision) < BigInt(before);
+    try {
+        return await replay(key, '1', isOlder, most);
+    } catch (error) {
+        if (!error.compacted) {
+            throw error;
+        }
+        // A compaction keeps the value that the key had then, but a watch does not report it.
+        const {kvs = []} = await call('kv/range', {key: toBase64(key), revision: error.compacted});
+        const kept = kvs.filter(kv => kv.mod_revision !== error.compacted).map(kv => change({kv}));
+        return [...kept.filter(isOlder), ...(await replay(key, error.compacted, isOlder, most))].slice(-most);
+    }
+}
+
+function replay(key, from, isOlder, most) {
     return new Promise((resolve, reject) => {
         let changes = [];
-        const older = one => before === null || BigInt(one.revision) < BigInt(before);
         const watch = new Watch({key: toBase64(key)}, from, {
             events(events) {
-                changes = changes.concat(events.filter(older)).slice(-most);
-                if (!events.every(older)) {
+                changes = changes.concat(events.filter(isOlder)).slice(-most);
+                if (!events.every(isOlder)) {
                     watch.close();
                     resolve(changes);
                 }
             },
             reached: () => resolve(changes),
-            end: error =>
-                error.compacted && error.compacted !== from
-                    ? changesOf(key, before, most, error.compacted).then(resolve, reject)
-                    : reject(error),
+            end: reject,
         });
     });
 }

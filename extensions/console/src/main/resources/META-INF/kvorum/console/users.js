@@ -1,8 +1,8 @@
 /** Users, roles, and who may read a key. */
-import {button, element, empty, replace, table} from './dom.js';
+import {button, element, empty, patch, replace, table} from './dom.js';
 import {call, session} from './api.js';
 import {contains, endOf, fromBase64, read, show} from './bytes.js';
-import {problem} from './dialog.js';
+import {loader} from './live.js';
 
 /** Calls that are under way at once. */
 const SIDE_BY_SIDE = 8;
@@ -14,39 +14,55 @@ const RIGHTS = {READ: 'read', WRITE: 'write', READWRITE: 'read and write'};
 
 /** @param {?string} key whose readers another page has asked for */
 export function usersPage(key) {
-    const body = element('div');
-    const refresh = changed => changed && body.querySelector('.problem') && load();
-    load();
-    return {node: element('div.page', {}, element('h1', {}, 'Users'), body), refresh};
+    const input = element('input', {
+        value: key === null ? '' : show(key),
+        placeholder: 'Key',
+        'aria-label': 'Key',
+        autocomplete: 'off',
+        spellcheck: 'false',
+        'data-shortcut': '/',
+        input: () => tell(),
+    });
+    const trouble = element('div');
+    const notice = element('div');
+    const answer = element('div', {'aria-live': 'polite'});
+    const question = element('section', {}, element('h2', {}, 'Who can read this key?'), element('div.tools', {}, input), answer);
+    const lists = element('div');
+    const body = element('div', {hidden: true}, notice, question, lists);
+    /** Users and roles as of one revision of the authentication data. */
+    let known = null;
 
-    async function load() {
-        replace(body, element('p.quiet', {role: 'status'}, 'Reading…'));
+    const tell = () => patch(answer, input.value ? readers(read(input.value), known) : null);
+
+    const load = loader(trouble, async () => {
+        let isCurrent = false;
         try {
-            const on = (await call('auth/status')).enabled ?? false;
-            const {users, roles, all} = await everyone();
-            replace(
-                body,
-                on ? null : off(users.length > 0),
-                all ? readers(key, users, roles, on) : onlyOwn(),
-                users.length
-                    ? section(
-                          'Users',
-                          ['User', 'Roles'],
-                          users.map(user => [user.name, user.roles.join(', ') || quiet('none')]),
-                      )
-                    : null,
-                roles.length
-                    ? section(
-                          'Roles',
-                          ['Role', 'Permissions'],
-                          roles.map(role => [role.name, role.name === 'root' ? 'all' : rights(role)]),
-                      )
-                    : null,
-            );
-        } catch (error) {
-            replace(body, problem(error, load));
+            const {enabled = false, authRevision} = await call('auth/status');
+            if (known?.enabled !== enabled || known.authRevision !== authRevision) {
+                known = {enabled, authRevision, ...(await everyone())};
+                draw(known);
+            }
+            isCurrent = true;
+        } finally {
+            body.hidden = !isCurrent;
         }
+    });
+
+    function draw({enabled, users, roles, all}) {
+        patch(notice, !enabled && off(users.length > 0), !all && onlyOwn());
+        question.hidden = !all || !users.length;
+        tell();
+        const userRows = users.map(user => [user.name, user.roles.join(', ') || quiet('none')]);
+        const roleRows = roles.map(role => [role.name, role.name === 'root' ? 'all' : rights(role)]);
+        replace(
+            lists,
+            users.length > 0 && section('Users', ['User', 'Roles'], userRows),
+            roles.length > 0 && section('Roles', ['Role', 'Permissions'], roleRows),
+        );
     }
+
+    load();
+    return {node: element('div.page', {}, element('h1', {}, 'Users'), trouble, body), refresh: changed => changed && load()};
 }
 
 const quiet = text => element('span.quiet', {}, text);
@@ -133,49 +149,18 @@ function range(from, to) {
 }
 
 /** Answers who may read a key, with the role that gives the right. */
-function readers(key, users, roles, on) {
-    const answer = element('div', {'aria-live': 'polite'});
-    const input = element('input', {
-        value: key === null ? '' : show(key),
-        placeholder: 'Key',
-        'aria-label': 'Key',
-        autocomplete: 'off',
-        spellcheck: 'false',
-        'data-shortcut': '/',
-        input: () => tell(),
+function readers(key, {enabled, users, roles}) {
+    const may = new Map(
+        roles.map(role => [role.name, role.permissions.filter(one => contains(one.from, one.to, key)).map(one => one.right)]),
+    );
+    const having = (name, rights) => name === 'root' || may.get(name)?.some(right => rights.includes(right));
+    const rows = users.flatMap(user => {
+        const reading = user.roles.filter(name => having(name, ['READ', 'READWRITE']));
+        const writing = user.roles.filter(name => having(name, ['WRITE', 'READWRITE']));
+        return reading.length ? [[user.name, writing.length ? 'read and write' : 'read', reading.join(', ')]] : [];
     });
-
-    function tell() {
-        if (!input.value) {
-            replace(answer);
-            return;
-        }
-        const wanted = read(input.value);
-        const may = new Map(
-            roles.map(role => [
-                role.name,
-                role.permissions.filter(one => contains(one.from, one.to, wanted)).map(one => one.right),
-            ]),
-        );
-        const having = (name, rights) => name === 'root' || may.get(name)?.some(right => rights.includes(right));
-        const rows = users.flatMap(user => {
-            const reading = user.roles.filter(name => having(name, ['READ', 'READWRITE']));
-            const writing = user.roles.filter(name => having(name, ['WRITE', 'READWRITE']));
-            return reading.length ? [[user.name, writing.length ? 'read and write' : 'read', reading.join(', ')]] : [];
-        });
-        replace(
-            answer,
-            on ? null : element('p.quiet', {}, 'Every client can, because authentication is disabled. With authentication enabled:'),
-            rows.length
-                ? table(['User', 'Permissions', 'Granted by role'], rows)
-                : element('p.quiet', {}, 'No user can read this key.'),
-        );
-    }
-
-    tell();
-    return users.length
-        ? element('section', {}, element('h2', {}, 'Who can read this key?'), element('div.tools', {}, input), answer)
-        : on
-          ? empty('No users')
-          : null;
+    return [
+        !enabled && element('p.quiet', {}, 'Every client can, because authentication is disabled. With authentication enabled:'),
+        rows.length ? table(['User', 'Permissions', 'Granted by role'], rows) : element('p.quiet', {}, 'No user can read this key.'),
+    ];
 }

@@ -12,6 +12,9 @@ const SHOWN_MAX = 200_000;
 /** Bytes that are shown at first in hexadecimal digits: each takes four characters. */
 const HEX_MAX = 4096;
 
+/** The escape sequences that set a terminal's colours. */
+const COLOUR = /\x1b\[[\d;]*[mK]/g;
+
 export const FORMS = {tree: 'Tree', text: 'Text', json: 'JSON', yaml: 'YAML', hex: 'Hex'};
 
 /** @returns {string} the form that fits best */
@@ -21,7 +24,7 @@ export function formOf(bytes) {
     }
     const text = toText(bytes);
     // eslint-disable-next-line no-control-regex
-    if (text === null || encryptionOf(bytes) || /[\x00-\x08\x0b\x0e-\x1f]/.test(text)) {
+    if (text === null || encryptionOf(bytes) || /[\x00-\x08\x0b\x0e-\x1f]/.test(text.replace(COLOUR, ''))) {
         return 'hex';
     }
     if (isJson(text)) {

@@ -1,5 +1,5 @@
 /** The page that shows changes as they happen. */
-import {button, element, empty, replace} from './dom.js';
+import {button, element, empty, patch, replace} from './dom.js';
 import {Code} from './api.js';
 import {rangeOf, read, show} from './bytes.js';
 import {problem} from './dialog.js';
@@ -8,7 +8,7 @@ import {changeView} from './history.js';
 import {size} from './value.js';
 import {Watch, behind} from './stream.js';
 
-/** Changes that stay on the page. */
+/** Changes that stay on the page, and also markers. */
 const SHOWN_MAX = 500;
 
 export function watchPage(prefix) {
@@ -21,6 +21,7 @@ export function watchPage(prefix) {
     });
     const state = element('span.quiet', {role: 'status'});
     const list = element('div.history.changes');
+    const cut = element('p.news');
     const hint = element('div');
     const trouble = element('div');
     const toggle = button('Start', () => (watched === null ? start() : stop()), 'main');
@@ -47,7 +48,11 @@ export function watchPage(prefix) {
     );
     /** The prefix, from Start to Stop. */
     let watched = null;
+    /** The prefix of the changes in the list. */
+    let listed = null;
     let watch = null;
+    /** Whether the watch continues no earlier one, and its start has yet to be marked. */
+    let isNew = false;
     /** Whether the member has created the watch. Until then a change may pass unseen. */
     let created = false;
     /** Whether an ended watch is resumed without asking. */
@@ -58,6 +63,7 @@ export function watchPage(prefix) {
 
     function clear() {
         seen = 0;
+        waiting = [];
         replace(list);
         tell();
     }
@@ -66,11 +72,11 @@ export function watchPage(prefix) {
         const count = `${seen.toLocaleString('en')} ${seen === 1 ? 'change' : 'changes'}`;
         const running = watched !== null;
         const active = created ? `Watching · ${count}` : watch?.closed ? `Interrupted · ${count}` : 'Connecting…';
-        replace(state, running ? active : seen ? `Stopped · ${count}` : '');
-        toggle.textContent = running ? 'Stop' : 'Start';
+        patch(state, running ? active : seen ? `Stopped · ${count}` : '');
+        patch(toggle, running ? 'Stop' : 'Start');
         replace(
             hint,
-            list.firstChild || (running && !created)
+            seen || (running && !created)
                 ? null
                 : running
                   ? empty('Waiting for changes', 'Each put and delete appears here as it happens.')
@@ -80,7 +86,10 @@ export function watchPage(prefix) {
 
     function start() {
         watched = read(input.value);
-        history.replaceState(null, '', addressOf(watched).replace('#/keys/', '#/watch/'));
+        watched === listed || clear();
+        listed = watched;
+        isNew = true;
+        history.replaceState(history.state, '', addressOf(watched).replace('#/keys/', '#/watch/'));
         connect();
     }
 
@@ -89,11 +98,16 @@ export function watchPage(prefix) {
 
     function connect(from) {
         disconnect(false);
+        let createdAt;
         watch = new Watch(rangeOf(watched), from, {
             begun(revision) {
                 replace(trouble);
                 created = true;
-                if (BigInt(watch.next) > BigInt(behind(revision))) {
+                createdAt = BigInt(revision);
+                if (isNew) {
+                    isNew = false;
+                    mark(`The watch started at ${now()}, after revision ${revision}. Earlier changes are missing here.`);
+                } else if (BigInt(watch.next) > BigInt(behind(revision))) {
                     skipTo(behind(revision), `The store went back to revision ${revision}. Changes may be missing here.`);
                 }
                 tell();
@@ -103,7 +117,10 @@ export function watchPage(prefix) {
                 if (!waiting.length) {
                     requestAnimationFrame(draw);
                 }
-                waiting = waiting.concat(events).slice(-SHOWN_MAX);
+                // The store does not record when a change happened.
+                const received = `received ${now()}`;
+                const timed = events.map(one => ({...one, time: BigInt(one.revision) > createdAt ? received : 'replayed'}));
+                waiting = waiting.concat(timed).slice(-SHOWN_MAX);
             },
             end(error) {
                 if (error.compacted) {
@@ -119,9 +136,13 @@ export function watchPage(prefix) {
         tell();
     }
 
-    function skipTo(revision, reason) {
+    function mark(text) {
         draw();
-        list.prepend(element('p.news', {}, reason));
+        list.prepend(element('p.news.marker', {}, text));
+    }
+
+    function skipTo(revision, reason) {
+        mark(reason);
         connect(revision);
     }
 
@@ -133,18 +154,21 @@ export function watchPage(prefix) {
     }
 
     function draw() {
-        const time = new Date().toLocaleTimeString();
-        list.prepend(...waiting.reverse().map(change => row(change, time)));
+        list.prepend(...waiting.reverse().map(row));
         waiting = [];
-        while (list.childElementCount > SHOWN_MAX) {
-            list.lastChild.remove();
+        const [rows, markers] = [':scope > details', '.marker'].map(selector => [...list.querySelectorAll(selector)]);
+        [...rows.slice(SHOWN_MAX), ...markers.slice(SHOWN_MAX)].forEach(one => one.remove());
+        const dropped = seen - SHOWN_MAX;
+        if (dropped > 0) {
+            patch(cut, `${dropped.toLocaleString('en')} older ${dropped === 1 ? 'change is' : 'changes are'} not shown.`);
+            rows[SHOWN_MAX - 1].after(cut);
         }
         tell();
     }
 
     function stop() {
         watched = null;
-        history.replaceState(null, '', '#/watch');
+        history.replaceState(history.state, '', '#/watch');
         replace(trouble);
         disconnect(false);
     }
@@ -169,7 +193,9 @@ export function watchPage(prefix) {
     return {node, go, outdated, refresh: () => resumes && !isOutdated && resume(), close: () => watch?.close(), keepsRunning: true};
 }
 
-function row(change, time) {
+const now = () => new Date().toLocaleTimeString();
+
+function row(change) {
     const content = element('div');
     const deleted = change.value === null;
     const details = element(
@@ -195,7 +221,7 @@ function row(change, time) {
             ),
             element('span.name', {title: show(change.key)}, show(change.key)),
             element('span.quiet', {}, deleted ? '' : size(change.value.length)),
-            element('time.quiet', {}, time),
+            element('span.quiet', {}, change.time),
         ),
         content,
     );

@@ -344,7 +344,7 @@ final class ConsoleIT {
     void leasesShowTheirKeysAndEndWhenRevoked() {
         String lease = store.call("lease/grant", Map.of("TTL", 500)).get("ID").getAsString();
         store.call("kv/put", Map.of("key", Store.base64("worker/7"), "lease", lease));
-        open("leases/" + lease);
+        open("leases/" + Long.toHexString(Long.parseLong(lease)));
         browser.see("8 min");
         browser.see("worker/7");
         browser.click("Revoke");

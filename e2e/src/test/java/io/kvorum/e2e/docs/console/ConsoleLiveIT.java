@@ -97,7 +97,7 @@ final class ConsoleLiveIT extends ConsoleFixture {
     @Test
     void aLeaseIsRevokedOnlyWithTheKeysThatWereCounted() {
         String lease = store.grant(3600);
-        open("leases/" + lease);
+        open("leases/" + Long.toHexString(Long.parseLong(lease)));
         browser.see("none");
         store.attach("late/1", lease);
         browser.click("Revoke");
@@ -118,7 +118,7 @@ final class ConsoleLiveIT extends ConsoleFixture {
     void aLeasesKeysStayExpandedWhenTheyChange() {
         String lease = store.grant(3600);
         IntStream.range(0, 5).forEach(number -> store.attach("l/" + number, lease));
-        open("leases/" + lease);
+        open("leases/" + Long.toHexString(Long.parseLong(lease)));
         browser.click("and 1 more");
         store.attach("l/5", lease);
         browser.seeAll("td .line", "l/0", "l/1", "l/2", "l/3", "l/4", "l/5");

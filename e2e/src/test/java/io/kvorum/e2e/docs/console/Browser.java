@@ -55,14 +55,14 @@ final class Browser implements AutoCloseable {
             "--remote-debugging-port=0");
 
     /** Answers take 40 ms, so that a page or a test that does not wait for one fails each time, and not once in a hundred runs. */
-    private static final Map<String, Object> SLOW_NETWORK =
-            Map.of("offline", false, "latency", 40, "downloadThroughput", -1, "uploadThroughput", -1);
+    private static final int LATENCY_MILLISECONDS = 40;
 
     private final ChildProcess process;
     private final Path directory;
     private final DevTools page;
     private final Queue<String> requests = new ConcurrentLinkedQueue<>();
     private final Queue<String> complaints = new ConcurrentLinkedQueue<>();
+    private volatile String lastFrame = "";
 
     private Browser(ChildProcess process, Path directory, URI page) {
         this.process = process;
@@ -71,7 +71,7 @@ final class Browser implements AutoCloseable {
         for (String part : List.of("Page", "Runtime", "Network", "Log")) {
             this.page.send(part + ".enable", Map.of());
         }
-        this.page.send("Network.emulateNetworkConditions", SLOW_NETWORK);
+        setOffline(false);
         this.page.send("Emulation.setFocusEmulationEnabled", Map.of("enabled", true));
     }
 
@@ -153,6 +153,11 @@ final class Browser implements AutoCloseable {
             }
             case "Network.webSocketCreated" ->
                 requests.add(parameters.get("url").getAsString());
+            case "Network.webSocketFrameReceived" ->
+                lastFrame = parameters
+                        .getAsJsonObject("response")
+                        .get("payloadData")
+                        .getAsString();
             case "Runtime.exceptionThrown", "Page.javascriptDialogOpening" -> complaints.add(parameters.toString());
             case "Log.entryAdded" -> {
                 // Answers of the server with an error are entries too; the page says them to its reader.
@@ -168,7 +173,7 @@ final class Browser implements AutoCloseable {
     /** Goes to an address, as if it was typed; the page is new even if only the part behind # is another one. */
     void open(String address) {
         // Otherwise the browser would ask about the unsaved text of an earlier test.
-        evaluate("document.querySelector('.editor')?.remove()");
+        evaluate("document.querySelectorAll('.editor, dialog').forEach(one => one.remove())");
         page.send("Page.navigate", Map.of("url", "about:blank"));
         await("location.href === 'about:blank'");
         page.send("Page.navigate", Map.of("url", address));
@@ -198,8 +203,8 @@ final class Browser implements AutoCloseable {
         Await.until(() -> expression + " in\n" + text(), () -> isTrue(expression));
     }
 
-    /** An expression may fail while another document comes. */
-    private boolean isTrue(String expression) {
+    /** Evaluates a condition once. It is false if it fails, as it may during a navigation. */
+    boolean isTrue(String expression) {
         try {
             JsonElement value =
                     evaluate("(() => { try { return Boolean(" + expression + "); } catch { return false; } })()");
@@ -247,12 +252,32 @@ final class Browser implements AutoCloseable {
 
     /** Clicks on what has exactly this text: a button, a link, a row. */
     void click(String text) {
-        String element = "[...([...document.querySelectorAll('dialog')].at(-1) ?? document).querySelectorAll("
+        // Found and clicked in one step: between two, the page may draw itself anew.
+        await("(" + control(text) + ".click(), true)");
+    }
+
+    /** Double-clicks with the mouse, so the second click hits whatever the first one has put in that place. */
+    void doubleClick(String text) {
+        await(control(text));
+        JsonObject box =
+                evaluate(control(text) + ".getBoundingClientRect().toJSON()").getAsJsonObject();
+        double x = box.get("x").getAsDouble() + box.get("width").getAsDouble() / 2;
+        double y = box.get("y").getAsDouble() + box.get("height").getAsDouble() / 2;
+        for (int count = 1; count <= 2; count++) {
+            for (String type : List.of("mousePressed", "mouseReleased")) {
+                page.send(
+                        "Input.dispatchMouseEvent",
+                        Map.of("type", type, "x", x, "y", y, "button", "left", "clickCount", count));
+            }
+        }
+    }
+
+    /** An expression for the enabled control with this text, in the top dialog if there is one. */
+    static String control(String text) {
+        return "[...([...document.querySelectorAll('dialog')].at(-1) ?? document).querySelectorAll("
                 + "'button, a, summary, [role=treeitem]')].find(one => one.innerText.split('\\n')[0] === "
                 + JSON.toJson(text)
                 + " && one.checkVisibility() && !one.disabled)";
-        // Found and clicked in one step: between two, the page may draw itself anew.
-        await("(" + element + ".click(), true)");
     }
 
     /** Replaces what is in a field, which is known by its label. */
@@ -291,6 +316,26 @@ final class Browser implements AutoCloseable {
                 Map.of("width", width, "height", height, "deviceScaleFactor", 1, "mobile", false));
     }
 
+    /** While the browser is offline, each request fails at once. */
+    void setOffline(boolean offline) {
+        page.send(
+                "Network.emulateNetworkConditions",
+                Map.of(
+                        "offline",
+                        offline,
+                        "latency",
+                        LATENCY_MILLISECONDS,
+                        "downloadThroughput",
+                        -1,
+                        "uploadThroughput",
+                        -1));
+    }
+
+    /** Waits until the newest WebSocket message from the server contains a text. */
+    void awaitFrame(String text) {
+        Await.until(() -> text + " in " + lastFrame, () -> lastFrame.contains(text));
+    }
+
     /** Addresses that the page asked for, with what it sent. */
     List<String> requests() {
         return List.copyOf(requests);
@@ -304,6 +349,14 @@ final class Browser implements AutoCloseable {
     @Override
     public void close() {
         page.close();
+        stop(process);
+        // Links that lead out of the directory.
+        List.of("SingletonLock", "SingletonCookie", "SingletonSocket")
+                .forEach(link -> directory.resolve(link).toFile().delete());
+    }
+
+    /** Stops a browser and its child processes. */
+    static void stop(ChildProcess process) {
         List<ProcessHandle> children = ProcessHandle.of(process.pid()).stream()
                 .flatMap(ProcessHandle::descendants)
                 .toList();
@@ -314,8 +367,5 @@ final class Browser implements AutoCloseable {
         Await.until(
                 () -> "the exit of the browser's child processes",
                 () -> children.stream().allMatch(child -> child.info().command().isEmpty()));
-        // Links that lead out of the directory.
-        List.of("SingletonLock", "SingletonCookie", "SingletonSocket")
-                .forEach(link -> directory.resolve(link).toFile().delete());
     }
 }

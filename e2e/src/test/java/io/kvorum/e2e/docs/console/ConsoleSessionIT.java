@@ -14,6 +14,8 @@ import org.junit.jupiter.api.Test;
 /** The end of a session, and users who may read only some keys. The member issues JWTs. */
 final class ConsoleSessionIT extends ConsoleFixture {
     private static final String EXPIRED = "Your session has expired";
+    private static final String EVERYTHING =
+            "location.href + document.body.outerHTML + Array.from(document.querySelectorAll('input'), one => one.value)";
 
     @Override
     TestCluster.Builder member(Path directory) throws IOException {
@@ -67,13 +69,65 @@ final class ConsoleSessionIT extends ConsoleFixture {
         browser.evaluate("document.querySelector('dialog.wide .main').click()");
         logIn("alice");
         browser.seeAll("[role=treeitem] .name", "alice/");
-        String all =
-                "location.href + document.body.outerHTML + Array.from(document.querySelectorAll('input'), one => one.value)";
-        assertThat(browser.evaluate(all).getAsString()).doesNotContain("vault", "secret", "root");
+        assertThat(browser.evaluate(EVERYTHING).getAsString()).doesNotContain("vault", "secret", "root");
         browser.click("Watch");
         browser.see("See changes as they happen");
-        assertThat(browser.evaluate(all).getAsString()).doesNotContain("vault");
+        assertThat(browser.evaluate(EVERYTHING).getAsString()).doesNotContain("vault");
         assertThat(root().get("alice/typed-by-root")).isNull();
+    }
+
+    /** Chromium restores the page from its back/forward cache. */
+    @Test
+    void leavingThePageLogsOut() {
+        root().put("vault/cached", "top secret");
+        open("keys/vault/cached");
+        logIn("root");
+        browser.see("top secret");
+        browser.visit(store.endpoint().replace("127.0.0.1", "localhost") + "/version");
+        browser.evaluate("history.back()");
+        browser.seeAll("dialog h2", "Log in");
+        assertThat(browser.evaluate(EVERYTHING).getAsString()).doesNotContain("vault", "secret", "root");
+    }
+
+    @Test
+    void aReloadLogsOutButKeepsTheAddress() {
+        root().put("alice/reloaded", "still here");
+        open("keys/alice/reloaded");
+        logIn("alice");
+        browser.see("still here");
+        browser.evaluate("location.reload()");
+        browser.seeAll("dialog h2", "Log in");
+        logIn("alice");
+        browser.see("still here");
+    }
+
+    @Test
+    void backShowsOnlyTheAddressesOfTheCurrentUser() {
+        root().put("vault/visited", "top secret");
+        root().put("alice/visited", "mine");
+        open("leases");
+        logIn("root");
+        browser.click("Watch");
+        browser.fill("Prefix", "vault/");
+        browser.click("Start");
+        browser.see("Watching");
+        browser.go("keys/vault/visited");
+        browser.see("top secret");
+        // A link to the current address replaces the history entry.
+        browser.click("visited");
+        browser.click("Leases");
+        browser.see("No leases");
+        browser.click("Log out");
+        logIn("alice");
+        browser.go("keys/alice/visited");
+        browser.see("mine");
+        browser.click("Cluster");
+        browser.see("Healthy");
+        for (String text : List.of("mine", "No leases", "Choose a key", "See changes as they happen")) {
+            browser.evaluate("history.back()");
+            browser.see(text);
+            assertThat(browser.evaluate(EVERYTHING).getAsString()).doesNotContain("vault");
+        }
     }
 
     @Test

@@ -36,6 +36,18 @@ record Store(String endpoint, @Nullable String token) {
         call("kv/put", Map.of("key", base64(key), "value", base64(value)));
     }
 
+    long revision() {
+        return call("kv/range", Map.of("key", base64("any")))
+                .getAsJsonObject("header")
+                .get("revision")
+                .getAsLong();
+    }
+
+    /** Compacts the history up to the current revision. */
+    void compact() {
+        call("kv/compaction", Map.of("revision", revision(), "physical", true));
+    }
+
     /** Grants a lease, and returns its ID. */
     String grant(int seconds) {
         return call("lease/grant", Map.of("TTL", seconds)).get("ID").getAsString();

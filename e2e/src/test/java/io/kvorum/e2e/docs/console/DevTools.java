@@ -14,7 +14,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The protocol by which Chromium lets others drive a page: commands with answers, and events. One thread sends. */
+/** A client for Chromium's DevTools protocol and for WebDriver BiDi: commands with responses, and events. One thread sends. */
 final class DevTools implements AutoCloseable {
     private static final long LIMIT_SECONDS = 60;
 
@@ -44,7 +44,7 @@ final class DevTools implements AutoCloseable {
         socket.sendText(command.toString(), true).join();
         JsonObject message = answer.orTimeout(LIMIT_SECONDS, TimeUnit.SECONDS).join();
         if (message.has("error")) {
-            throw new CommandFailure(method + ": " + message.get("error"));
+            throw new CommandFailure(method + ": " + message);
         }
         return message.getAsJsonObject("result");
     }

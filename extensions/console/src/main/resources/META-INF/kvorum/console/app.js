@@ -127,11 +127,16 @@ addEventListener('keydown', event => {
     }
 });
 
-/** The second click of a double-click would press whichever button the first one has put under the pointer. */
+let clicked = {};
+
+/** The second click of a double-click must not press another button that the first one has put under the pointer. */
 addEventListener(
     'click',
     event => {
-        if (event.detail > 1 && event.target.closest('button')) {
+        const target = event.target.closest('button');
+        if (event.detail <= 1) {
+            clicked = {target, label: target?.textContent};
+        } else if (target && (target !== clicked.target || target.textContent !== clicked.label)) {
             event.preventDefault();
             event.stopPropagation();
         }
@@ -145,6 +150,11 @@ addEventListener('click', event => {
         event.preventDefault();
     }
 });
+
+// So does Enter in its address bar. The entry is claimed again before the user can leave it through the page.
+for (const type of ['pointermove', 'click', 'keydown', 'beforeunload']) {
+    addEventListener(type, () => history.state === session.id || claimAddress(), {capture: true});
+}
 addEventListener('popstate', claimAddress);
 addEventListener('hashchange', async () => ((await mayDiscard(main)) ? go() : history.pushState(session.id, '', address)));
 addEventListener('beforeunload', event => hasUnsavedText(document) && event.preventDefault());

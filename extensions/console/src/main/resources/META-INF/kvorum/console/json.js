@@ -44,8 +44,11 @@ const isEnd = token => token === '}' || token === ']';
 /** Puts everything on one line, without blanks. */
 export const compact = json => (json.match(TOKEN) ?? []).join('');
 
-/** Removes the white space that {@link indent} adds, and no other, from a text that need not be valid. */
-export const unindent = text => text.replace(/("[^"\\\n]*(?:\\.[^"\\\n]*)*":?)(?:(?<=:) )?|\n */g, '$1');
+/** A string and the space after its colon; a comment and the next line's indentation; or a line break where JSON has one. */
+const LAYOUT = /("[^"\\\n]*(?:\\.[^"\\\n]*)*":?)(?:(?<=:) )?|((?:\/\/|#).*\n?) *|(?<=[{[,])\n *|\n *(?=[}\]])/g;
+
+/** Removes the white space that {@link indent} adds from a text that need not be valid. A comment keeps the line break that ends it. */
+export const unindent = text => text.replace(LAYOUT, '$1$2');
 
 /** The same data as YAML, for reading. */
 export function toYaml(json) {

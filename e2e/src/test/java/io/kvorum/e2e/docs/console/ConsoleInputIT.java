@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** What the user types, copies or confirms is neither lost nor changed. */
@@ -120,13 +122,21 @@ final class ConsoleInputIT extends ConsoleFixture {
 
     @Test
     void saveAsTextOmitsTheIndentationThatTheEditorAdded() {
-        store.put("broken", "{\"a\":\"x: y\",\"b\":[1]}");
+        List.of("broken", "commented", "appended").forEach(key -> store.put(key, "{\"a\":\"x: y\",\"b\":[1]}"));
         store.put("replaced", "{\"a\":1}");
         for (List<String> edit : List.of(
                 List.of(
                         "broken",
                         "{\n  \"a\": \"x: y\",\n  \"b\": [\n    two words\n  ]\n}",
                         "{\"a\":\"x: y\",\"b\":[two words]}"),
+                List.of(
+                        "commented",
+                        "{\n  \"a\": \"http://#\", // why,\n  \"b\": [\n    1 # one\n  ]\n}",
+                        "{\"a\":\"http://#\", // why,\n\"b\":[1 # one\n]}"),
+                List.of(
+                        "appended",
+                        "{\n  \"a\": \"x: y\",\n  \"b\": [\n    1\n  ]\n}\n{\"a\":2}\n",
+                        "{\"a\":\"x: y\",\"b\":[1]}\n{\"a\":2}\n"),
                 List.of("replaced", "server {\n  listen 80;\n}", "server {\n  listen 80;\n}"))) {
             open("keys/" + edit.get(0));
             browser.click("Edit");
@@ -229,6 +239,21 @@ final class ConsoleInputIT extends ConsoleFixture {
         open("keys/twice");
         browser.doubleClick("Edit");
         assertThat(browser.isTrue(AREA)).isTrue();
+    }
+
+    @Test
+    void eachQuickClickOnShowMoreCounts() {
+        List<String> leases = Stream.generate(() -> store.grant(3600)).limit(51).toList();
+        try {
+            open("leases");
+            for (int count = 1; count <= 2; count++) {
+                browser.await("(%s.dispatchEvent(new MouseEvent('click', {detail: %d, bubbles: true})), true)"
+                        .formatted(Browser.control("Show more"), count));
+            }
+            browser.await("document.querySelectorAll('tbody tr').length === 51");
+        } finally {
+            leases.forEach(lease -> store.call("lease/revoke", Map.of("ID", lease)));
+        }
     }
 
     @Test

@@ -38,8 +38,10 @@ final class FirefoxIT {
             assertThat(ann.get("app/colour")).isEqualTo("green");
             browser.click("History");
             browser.see("− red");
-            // A link to the current address replaces the history entry.
+            // A link to the current address would replace the history entry, and Enter in the address bar does.
             browser.click("colour");
+            browser.await("history.state !== null");
+            browser.await("(location.assign(location.href), true)");
             browser.click("Watch");
             browser.see("1 change");
             browser.click("Cluster");

@@ -37,7 +37,8 @@ export class Watch {
     }
 
     send(request) {
-        this.socket.send(JSON.stringify(request));
+        // The timer also fires while the member is closing the socket, and the browser would log an error.
+        this.socket.readyState === WebSocket.OPEN && this.socket.send(JSON.stringify(request));
     }
 
     receive({result, error, message, code}, fail) {

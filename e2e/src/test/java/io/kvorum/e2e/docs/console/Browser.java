@@ -331,9 +331,11 @@ final class Browser implements AutoCloseable {
                         -1));
     }
 
-    /** Waits until the newest WebSocket message from the server contains a text. */
-    void awaitFrame(String text) {
-        Await.until(() -> text + " in " + lastFrame, () -> lastFrame.contains(text));
+    /** Waits until the newest WebSocket message from the server contains all these texts. */
+    void awaitFrame(String... texts) {
+        Await.until(
+                () -> List.of(texts) + " in " + lastFrame,
+                () -> Stream.of(texts).allMatch(lastFrame::contains));
     }
 
     /** Addresses that the page asked for, with what it sent. */

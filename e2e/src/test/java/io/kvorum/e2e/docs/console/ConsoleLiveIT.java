@@ -258,7 +258,8 @@ final class ConsoleLiveIT extends ConsoleFixture {
         browser.see("Watching");
         store.put("other", "");
         store.put("other", "");
-        browser.awaitFrame("\"revision\":\"" + store.revision() + "\"");
+        // A progress notification, and not the first response of a watch that has reconnected.
+        browser.awaitFrame("\"revision\":\"" + store.revision() + "\"", "\"watch_id\":\"-1\"");
         interrupt(store::compact);
         store.put("idle/key", "");
         browser.seeAll(CHANGES, "idle/key");
@@ -315,7 +316,7 @@ final class ConsoleLiveIT extends ConsoleFixture {
         browser.see("Revoke");
         browser.setOffline(true);
         try {
-            browser.see("This page may be out of date");
+            browser.await("document.querySelector('#outdated .problem')");
             browser.click("Revoke");
             browser.await(
                     "document.querySelector('main .problem:not(:has(button))').innerText.includes('not respond')");

@@ -84,7 +84,8 @@ final class ConsoleSessionIT extends ConsoleFixture {
         logIn("root");
         browser.see("top secret");
         browser.visit(store.endpoint().replace("127.0.0.1", "localhost") + "/version");
-        browser.evaluate("history.back()");
+        // An evaluation fails if its document is replaced before it has responded.
+        browser.evaluate("setTimeout(() => history.back())");
         browser.seeAll("dialog h2", "Log in");
         assertThat(browser.evaluate(EVERYTHING).getAsString()).doesNotContain("vault", "secret", "root");
     }
@@ -95,7 +96,7 @@ final class ConsoleSessionIT extends ConsoleFixture {
         open("keys/alice/reloaded");
         logIn("alice");
         browser.see("still here");
-        browser.evaluate("location.reload()");
+        browser.evaluate("setTimeout(() => location.reload())");
         browser.seeAll("dialog h2", "Log in");
         logIn("alice");
         browser.see("still here");

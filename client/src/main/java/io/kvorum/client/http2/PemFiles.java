@@ -25,7 +25,7 @@ public final class PemFiles {
     /** Trusts the CA bundle, or the JVM's trust store if it is null. */
     public static TrustManager trustManager(@Nullable Path caBundle) {
         try {
-            return CaTrustManager.of(caBundle == null ? null : read(caBundle).certificates());
+            return CaTrustManager.of(caBundle == null ? null : read(caBundle).trustedCertificates());
         } catch (WrongFileException wrong) {
             throw new IllegalArgumentException(wrong.getMessage(), wrong);
         } catch (GeneralSecurityException unusable) {

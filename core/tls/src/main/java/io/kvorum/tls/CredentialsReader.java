@@ -123,7 +123,7 @@ final class CredentialsReader {
     private X509ExtendedTrustManager authorities() throws WrongFileException {
         List<X509Certificate> bundle = null;
         if (settings.trust() instanceof Trust.Authorities listed) {
-            bundle = contents.of(listed.file()).certificates();
+            bundle = contents.of(listed.file()).trustedCertificates();
             warnOfCaDates(listed.file(), bundle);
         }
         try {

@@ -3,6 +3,7 @@ package io.kvorum.tls;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.kvorum.net.tls.TrustAnchors;
 import io.kvorum.tck.certificate.IssuedCertificate;
 import java.math.BigInteger;
 import java.nio.file.Files;
@@ -84,7 +85,10 @@ final class TrustedCertificateLimitsTest {
         "fd00::/8,, fd00::1, true",
         "0:0:0:0:0:0:0:0/0:0:0:0:0:0:0:0,, 10.1.2.3, false",
         "O=shop,, a.example.com, false",
-        "CN=leaf,, a.example.com, true"
+        "CN=leaf,, a.example.com, true",
+        "CN=LEAF,, a.example.com, true",
+        ", CN=leaf, a.example.com, false",
+        "O=shop,, CN=leaf, false"
     })
     void nameConstraintsApply(String permitted, String excluded, String names, boolean accepted) throws Exception {
         IssuedCertificate root = root(VALID, ca(), constraints(permitted, excluded));
@@ -105,6 +109,71 @@ final class TrustedCertificateLimitsTest {
         IssuedCertificate root = root(VALID, ca(), constraints("example.com", null));
 
         trusting(root).checkClientTrusted(chain(issue(root, "alice")), "EC");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {"O=shop,CN=leaf | true", "O=shop | true", "CN=leaf,O=shop | false", "CN=a\\,O\\=shop | false"})
+    void aDirectoryNameMustBeginWithItsConstraint(String name, boolean accepted) throws Exception {
+        GeneralSubtree[] permitted = {new GeneralSubtree(name("O=shop")), new GeneralSubtree(name("CN=user"))};
+        IssuedCertificate root =
+                root(VALID, ca(), extension(Extension.nameConstraints, new NameConstraints(permitted, null)));
+        IssuedCertificate leaf =
+                issue(root, "user", extension(Extension.subjectAlternativeName, new GeneralNames(name(name))));
+
+        if (accepted) {
+            accepts(trusting(root), leaf);
+        } else {
+            rejects(trusting(root), "has name constraints", leaf);
+        }
+    }
+
+    @Test
+    void aConstraintOfAnUnknownTypeRejectsOnlyNamesOfThatType() throws Exception {
+        GeneralName unknown = new GeneralName(GeneralName.registeredID, "1.2.3.4");
+        NameConstraints excluding = new NameConstraints(null, new GeneralSubtree[] {new GeneralSubtree(unknown)});
+        IssuedCertificate critical = root(VALID, ca(), extension(Extension.nameConstraints, excluding));
+        IssuedCertificate optional = root(VALID, ca(), new Extension(Extension.nameConstraints, false, der(excluding)));
+        IssuedCertificate named =
+                issue(critical, "leaf", extension(Extension.subjectAlternativeName, new GeneralNames(unknown)));
+
+        accepts(trusting(critical), issue(critical, "leaf"));
+        rejects(trusting(critical), "has name constraints", named);
+        accepts(trusting(optional), named);
+    }
+
+    /** The JDK takes the common name for the host name if a certificate has no DNS name. */
+    @Test
+    void theConstraintsOfAnIntermediateApplyToTheHost() throws Exception {
+        IssuedCertificate root = root(VALID, ca());
+        IssuedCertificate names = issue(root, "intermediate", ca(), constraints("example.com", "10.0.0.0/8"));
+        TrustAnchors anchors = new TrustAnchors(List.of(root.certificate()));
+        X509Certificate[] chain = chain(issue(names, "leaf"), names);
+
+        anchors.verify(chain, TrustAnchors.Purpose.SERVER, "a.example.com");
+        anchors.verify(chain, TrustAnchors.Purpose.SERVER, "11.0.0.1");
+        for (String host : List.of("other.org", "10.0.0.1")) {
+            assertThatThrownBy(() -> anchors.verify(chain, TrustAnchors.Purpose.SERVER, host))
+                    .hasMessageContaining("do not permit \"" + host);
+        }
+    }
+
+    @Test
+    void anotherPathIsTriedIfAnIntermediateForbidsTheName() throws Exception {
+        IssuedCertificate root = root(VALID, ca());
+        KeyPair shared = keys();
+        IssuedCertificate narrow = certificate(root, "intermediate", shared, VALID, ca(), constraints("a.org", null));
+        IssuedCertificate wide = certificate(root, "intermediate", shared, VALID, ca(), constraints("org", null));
+        IssuedCertificate forged =
+                certificate(certificate(null, "root", keys(), VALID, ca()), "intermediate", shared, VALID, ca());
+        IssuedCertificate leaf =
+                issue(narrow, "leaf", extension(Extension.subjectAlternativeName, new GeneralNames(name("b.org"))));
+
+        rejects(trusting(root), "has name constraints", leaf, narrow);
+        rejects(trusting(root), "has name constraints", leaf, narrow, forged);
+        accepts(trusting(root), leaf, narrow, wide);
+        accepts(trusting(root), leaf, wide, narrow);
     }
 
     @Test
@@ -130,6 +199,30 @@ final class TrustedCertificateLimitsTest {
                 trusting(expired, renewed),
                 issue(expired, "leaf", new Extension(Extension.authorityKeyIdentifier, false, der(withSerial))));
         rejects(trusting(expired, certificate(null, "root", keys(), VALID, ca())), "expired on", leaf);
+    }
+
+    @Test
+    void aRenewedIntermediateReplacesTheExpiredOne() throws Exception {
+        IssuedCertificate root = root(VALID, ca());
+        KeyPair shared = keys();
+        IssuedCertificate expired = certificate(root, "intermediate", shared, EXPIRED, ca());
+        IssuedCertificate renewed = certificate(root, "intermediate", shared, VALID, ca());
+        ASN1Encodable withSerial = new JcaX509ExtensionUtils().createAuthorityKeyIdentifier(expired.certificate());
+        IssuedCertificate leaf =
+                issue(expired, "leaf", new Extension(Extension.authorityKeyIdentifier, false, der(withSerial)));
+
+        accepts(trusting(root), leaf, renewed);
+        rejects(trusting(root), "expired on", leaf, expired);
+    }
+
+    @Test
+    void aLeafMayBeACaOrHaveTheNameOfItsIssuer() throws Exception {
+        IssuedCertificate root = root(VALID, ca());
+        IssuedCertificate intermediate = issue(root, "root", ca());
+
+        accepts(trusting(root), issue(root, "leaf", ca()));
+        accepts(trusting(root), issue(root, "root"));
+        accepts(trusting(root), issue(intermediate, "leaf"), intermediate);
     }
 
     @Test

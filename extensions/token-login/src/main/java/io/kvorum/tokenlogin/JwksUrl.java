@@ -72,7 +72,7 @@ final class JwksUrl implements JwksSource {
         try {
             Path file = Path.of(caFile);
             List<X509Certificate> bundle =
-                    new PemFile("the file", file, FileText.readBytes(file, BYTES_MAX)).certificates();
+                    new PemFile("the file", file, FileText.readBytes(file, BYTES_MAX)).trustedCertificates();
             SSLContext context = SSLContext.getInstance("TLS");
             context.init(null, new TrustManager[] {CaTrustManager.of(bundle)}, null);
             return context;

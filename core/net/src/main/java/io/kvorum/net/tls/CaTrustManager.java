@@ -61,34 +61,34 @@ public final class CaTrustManager extends X509ExtendedTrustManager {
 
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String authType) throws CertificateException {
-        jdk.checkClientTrusted(chain, authType);
+        jdk.checkClientTrusted(HiddenConstraints.in(chain), authType);
         anchors.verify(chain, TrustAnchors.Purpose.CLIENT, null);
     }
 
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String authType, Socket socket)
             throws CertificateException {
-        jdk.checkClientTrusted(chain, authType, socket);
+        jdk.checkClientTrusted(HiddenConstraints.in(chain), authType, socket);
         anchors.verify(chain, TrustAnchors.Purpose.CLIENT, null);
     }
 
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String authType, SSLEngine engine)
             throws CertificateException {
-        jdk.checkClientTrusted(chain, authType, engine);
+        jdk.checkClientTrusted(HiddenConstraints.in(chain), authType, engine);
         anchors.verify(chain, TrustAnchors.Purpose.CLIENT, null);
     }
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String authType) throws CertificateException {
-        jdk.checkServerTrusted(chain, authType);
+        jdk.checkServerTrusted(HiddenConstraints.in(chain), authType);
         anchors.verify(chain, TrustAnchors.Purpose.SERVER, null);
     }
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String authType, Socket socket)
             throws CertificateException {
-        jdk.checkServerTrusted(chain, authType, socket);
+        jdk.checkServerTrusted(HiddenConstraints.in(chain), authType, socket);
         String host = socket instanceof SSLSocket tls ? host(tls.getSSLParameters(), tls.getHandshakeSession()) : null;
         anchors.verify(chain, TrustAnchors.Purpose.SERVER, host);
     }
@@ -96,7 +96,7 @@ public final class CaTrustManager extends X509ExtendedTrustManager {
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String authType, SSLEngine engine)
             throws CertificateException {
-        jdk.checkServerTrusted(chain, authType, engine);
+        jdk.checkServerTrusted(HiddenConstraints.in(chain), authType, engine);
         String host = engine == null ? null : host(engine.getSSLParameters(), engine.getHandshakeSession());
         anchors.verify(chain, TrustAnchors.Purpose.SERVER, host);
     }

@@ -34,6 +34,25 @@ public record PemFile(String name, Path path, byte[] content) {
         return certificates;
     }
 
+    /** Reads a CA bundle. Unlike {@link #certificates}, it accepts critical name constraints that the JDK cannot parse. */
+    public List<X509Certificate> trustedCertificates() throws WrongFileException {
+        List<X509Certificate> certificates = new ArrayList<>();
+        for (Block block : blocks(Block::isCertificate, "certificate", "CERTIFICATE")) {
+            certificates.add(read(block, "certificate", PemFile::trustedCertificate));
+        }
+        return certificates;
+    }
+
+    private static X509Certificate trustedCertificate(ByteArrayInputStream bytes) throws CertificateException {
+        try {
+            return (X509Certificate) x509().generateCertificate(bytes);
+        } catch (CertificateException unparsable) {
+            bytes.reset();
+            byte[] relaxed = HiddenConstraints.notCritical(bytes.readAllBytes());
+            return (X509Certificate) x509().generateCertificate(new ByteArrayInputStream(relaxed));
+        }
+    }
+
     /** The first private key, in any form that OpenSSL, cfssl or Java write. */
     public PrivateKey key() throws WrongFileException {
         return key(null);

@@ -13,6 +13,13 @@ import org.postgresql.PGConnection;
 
 /** Connects to the database, and distinguishes transient failures from those that an operator must fix. */
 final class Connector {
+    /**
+     * Neon runs with fsync=off, but each commit waits for its "walproposer", which acts as a synchronous standby and confirms a commit when
+     * Neon's storage has made it durable.
+     */
+    private static final String IS_DURABLE = "current_setting('fsync', true) IS DISTINCT FROM 'off'"
+            + " OR current_setting('synchronous_standby_names', true) = 'walproposer'";
+
     private final String url;
     private final Properties properties = new Properties();
     private final Optional<PasswordFile> passwordFile;
@@ -51,7 +58,7 @@ final class Connector {
         current.putAll(properties);
         passwordFile.ifPresent(file -> current.setProperty("password", file.read()));
         try {
-            Connection connection = new Driver().connect(url, current);
+            Connection connection = new Driver().connect(NamedCa.enforcedIn(url), current);
             if (connection == null) {
                 throw new ComponentException("the PostgreSQL driver does not accept --consensus-journal-url");
             }
@@ -84,13 +91,12 @@ final class Connector {
     }
 
     /** The server properties of a new connection. */
-    private record Server(int backendPid, boolean fsync) {}
+    private record Server(int backendPid, boolean durable) {}
 
     private Session inspect(Connection connection) throws SQLException {
         Session session = new Session(connection);
         Server server = session.query(
-                        "SELECT pg_backend_pid(), current_setting('fsync', true) IS DISTINCT FROM 'off'",
-                        row -> new Server(row.getInt(1), row.getBoolean(2)))
+                        "SELECT pg_backend_pid(), " + IS_DURABLE, row -> new Server(row.getInt(1), row.getBoolean(2)))
                 .orElseThrow();
         // A pooler reports a process id of its own. It may run each transaction on a connection that lacks the prepared
         // statement
@@ -98,7 +104,7 @@ final class Connector {
         if (!url.contains("prepareThreshold=") && server.backendPid() != driver.getBackendPID()) {
             driver.setPrepareThreshold(0);
         }
-        if (!server.fsync() && !acceptsFsyncOff) {
+        if (!server.durable() && !acceptsFsyncOff) {
             throw new ComponentException("the journal's database runs with fsync=off, so a power failure could lose"
                     + " acknowledged writes. Set fsync=on in PostgreSQL or, for tests only, pass --unsafe-no-fsync");
         }

@@ -20,7 +20,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Adds the limits of the certificates in {@code sslrootcert} to the checks of {@code sslmode=verify-full}. The driver has no way to replace
+ * Adds the limits of the certificates in {@code sslrootcert} to the driver's checks; see {@link NamedCa}. The driver has no way to replace
  * only its trust manager. Public only because the driver instantiates it by name.
  */
 public final class DatabaseCertificateVerifier implements HostnameVerifier {
@@ -36,15 +36,20 @@ public final class DatabaseCertificateVerifier implements HostnameVerifier {
     @Override
     public boolean verify(String host, SSLSession session) {
         String file = PGProperty.SSL_ROOT_CERT.getOrDefault(connection);
-        // Another factory has its own source of trust.
-        boolean usesFile = LibPQFactory.class.getName().equals(PGProperty.SSL_FACTORY.getOrDefault(connection));
+        // Another factory has its own source of trust, and does not read the default file.
+        boolean usesFile = file != null && !file.isEmpty() && !file.equals(NamedCa.SYSTEM)
+                || LibPQFactory.class.getName().equals(PGProperty.SSL_FACTORY.getOrDefault(connection));
         Path bundle =
                 file == null ? Path.of(System.getProperty("user.home"), ".postgresql", "root.crt") : Path.of(file);
-        return PGjdbcHostnameVerifier.INSTANCE.verify(host, session)
+        return (acceptsAnyHost() || PGjdbcHostnameVerifier.INSTANCE.verify(host, session))
                 && (!usesFile || limitsHold(bundle, host, session));
     }
 
-    private static boolean limitsHold(Path bundle, String host, SSLSession session) {
+    private boolean acceptsAnyHost() {
+        return connection.getProperty(NamedCa.ANY_HOST) != null;
+    }
+
+    private boolean limitsHold(Path bundle, String host, SSLSession session) {
         try (InputStream content = Files.newInputStream(bundle)) {
             List<X509Certificate> trusted =
                     CertificateFactory.getInstance("X.509").generateCertificates(content).stream()
@@ -52,7 +57,7 @@ public final class DatabaseCertificateVerifier implements HostnameVerifier {
                             .toList();
             X509Certificate[] chain =
                     Arrays.stream(session.getPeerCertificates()).toArray(X509Certificate[]::new);
-            new TrustAnchors(trusted).verify(chain, TrustAnchors.Purpose.SERVER, host);
+            new TrustAnchors(trusted).verify(chain, TrustAnchors.Purpose.SERVER, acceptsAnyHost() ? null : host);
             return true;
         } catch (IOException | CertificateException rejected) {
             LOG.warn(

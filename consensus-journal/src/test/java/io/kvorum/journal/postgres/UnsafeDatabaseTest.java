@@ -21,6 +21,7 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
@@ -165,7 +166,42 @@ final class UnsafeDatabaseTest {
         try (RecordedLog log = new RecordedLog()) {
             assertThatThrownBy(connector::connect).hasMessageContaining("could not be verified");
             assertThat(log.text()).contains("\"CN=database\" expired on");
+            assertThatThrownBy(() -> connect(url.replace("verify-full", "verify-ca")))
+                    .hasMessageContaining("could not be verified");
         }
+    }
+
+    @Test
+    void aNamedCaIsVerifiedUnlessTlsIsDisabled(@TempDir Path directory) throws IOException {
+        TestAuthority ca = new TestAuthority("ca");
+        String url = postgres.url() + "&sslrootcert=";
+        Path right = ca.own().writeCertificate(directory.resolve("right.crt"));
+        Path wrong = new TestAuthority("other").own().writeCertificate(directory.resolve("wrong.crt"));
+        // As with libpq, only verify-full compares the host name
+        postgres.enableTls(ca.issue("database", "192.0.2.1"));
+        for (String mode : List.of("", "&sslmode=allow", "&sslmode=prefer", "&sslmode=require", "&sslmode=verify-ca")) {
+            connect(url + right + mode);
+            for (Object bundle : List.of(wrong, directory.resolve("missing.crt"), "system")) {
+                assertThatThrownBy(() -> connect(url + bundle + mode), "%s%s", bundle, mode)
+                        .isInstanceOf(ComponentException.class)
+                        .hasMessageContaining("cannot establish a TLS connection");
+            }
+        }
+        String trustingAll = "&sslmode=require&sslfactory=org.postgresql.ssl.NonValidatingFactory";
+        connect(url + right + trustingAll);
+        assertThatThrownBy(() -> connect(url + wrong + trustingAll)).hasMessageContaining("could not be verified");
+        assertThatThrownBy(() -> connect(url + right + "&ssl=true")).hasMessageContaining("could not be verified");
+        connect(postgres.url() + "&sslmode=require");
+        connect(url + "&sslmode=require");
+
+        postgres.set("ssl", "off");
+        assertThatThrownBy(() -> connect(url + right)).hasMessageContaining("does not support SSL");
+        connect(url + right + "&sslmode=disable");
+    }
+
+    /** Makes one attempt. */
+    private static void connect(String url) {
+        new Connector(url, new Properties(), Optional.empty(), false).connect().close();
     }
 
     @Test
@@ -226,6 +262,17 @@ final class UnsafeDatabaseTest {
                 PostgresSettings.opener(PostgresJournalTest.config(unsafe)).open()) {
             journal.lead(journal.create(CLUSTER, 0), 1);
         }
+    }
+
+    /** These are the settings that Neon documents. */
+    @Test
+    void fsyncOffIsAcceptedIfCommitsWaitForNeonsStorage() {
+        postgres.set("fsync", "off");
+        postgres.set("synchronous_standby_names", "walproposer");
+        connect(postgres.url());
+
+        postgres.set("synchronous_standby_names", "standby1");
+        assertThatThrownBy(() -> connect(postgres.url())).hasMessageContaining("fsync=off");
     }
 
     @ParameterizedTest

@@ -13,11 +13,13 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import software.amazon.awssdk.awscore.AwsRequestOverrideConfiguration;
 import software.amazon.awssdk.core.sync.RequestBody;
+import software.amazon.awssdk.services.s3.model.CompleteMultipartUploadResponse;
 import software.amazon.awssdk.services.s3.model.CompletedPart;
 import software.amazon.awssdk.services.s3.model.PutObjectRequest;
 import software.amazon.awssdk.services.s3.model.UploadPartRequest;
@@ -117,14 +119,20 @@ final class Upload extends OutputStream {
         bucket.send(
                 WRITE,
                 name,
-                s3 -> required(
-                        s3.completeMultipartUpload(request -> request.bucket(bucket.name())
-                                        .key(key)
-                                        .uploadId(uploadId)
-                                        .multipartUpload(upload -> upload.parts(parts)))
-                                .eTag(),
-                        ETAG));
+                s3 -> requireObject(s3.completeMultipartUpload(request -> request.bucket(bucket.name())
+                        .key(key)
+                        .uploadId(uploadId)
+                        .multipartUpload(upload -> upload.parts(parts)))));
         uploadId = null;
+    }
+
+    /** Any field that describes the object is proof: Ceph 17.2 and 18.2.0 leave the ETag empty. The SDK detects an error in the body. */
+    private static CompleteMultipartUploadResponse requireObject(CompleteMultipartUploadResponse response) {
+        IncompleteResponse.unless(
+                Stream.of(response.eTag(), response.key(), response.location())
+                        .anyMatch(field -> field != null && !field.isEmpty()),
+                "it has no ETag, Key or Location");
+        return response;
     }
 
     /** Deletes the parts that were sent, which would otherwise be billed indefinitely. */

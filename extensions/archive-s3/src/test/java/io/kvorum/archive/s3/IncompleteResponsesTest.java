@@ -151,6 +151,41 @@ final class IncompleteResponsesTest {
         }
     }
 
+    /** Ceph 17.2 and 18.2.0 send an empty ETag. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "<Location>s3/backups/a/1</Location><Bucket>backups</Bucket><Key>a/1</Key><ETag></ETag>",
+                "<Key>a%2F1</Key>",
+                "<Location>s3/backups/a/1</Location>",
+                "<ETag>1-2</ETag>"
+            })
+    void anUploadIsCompleteIfTheResponseDescribesTheObject(String elements) throws IOException {
+        respondToCompletion("<CompleteMultipartUploadResult>" + elements + "</CompleteMultipartUploadResult>");
+        putTwoParts();
+
+        assertThat(requests).last().isEqualTo("POST uploadId=u");
+    }
+
+    /** S3 sends the status before it knows the result, and some errors name the key too. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "<Error><Code>InvalidPart</Code><Key>a/1</Key><ETag>1</ETag></Error>",
+                "<CompleteMultipartUploadResult><Key/><ETag/></CompleteMultipartUploadResult>",
+                "<CompleteMultipartUploadResult><Key>a/1</Key>"
+            })
+    void anUploadIsAbortedIfItsCompletionFailsAfterTheStatus(String body) {
+        respondToCompletion(body);
+
+        assertThatIOException().isThrownBy(this::putTwoParts);
+        assertThat(requests).last().isEqualTo("DELETE uploadId=u");
+    }
+
+    private void respondToCompletion(String body) {
+        respond(response(200, STARTED), response(200, "", TAG), response(200, "", TAG), response(200, body));
+    }
+
     @Test
     void aDeletionFailsIfItsResponseHasABody() throws IOException {
         for (HttpHandler refusal : List.of(response(200, ERROR), withoutLength(ERROR))) {

@@ -223,6 +223,44 @@ final class LauncherTest {
         assertThat(launch(1, "")).contains("KVORUM_COLLECTOR", "g1 or serial");
     }
 
+    /** With the defaults of the file and the launcher, the JVM would not start, or would ignore the option. */
+    @ParameterizedTest
+    @CsvSource({
+        "g1, KVORUM_JAVA_OPTS, -XX:MaxHeapFreeRatio=20, MaxHeapFreeRatio=20 MinHeapFreeRatio=10",
+        "serial, _JAVA_OPTIONS, -XX:MaxHeapFreeRatio=5, MaxHeapFreeRatio=5 MinHeapFreeRatio=2",
+        "g1, JAVA_TOOL_OPTIONS, -XX:MinHeapFreeRatio=15 -XX:MaxHeapFreeRatio=20, MaxHeapFreeRatio=20 MinHeapFreeRatio=15",
+        "g1, JDK_JAVA_OPTIONS, -XX:MinHeapFreeRatio=50 -XX:MaxHeapFreeRatio=80, MaxHeapFreeRatio=80 MinHeapFreeRatio=50",
+        "g1, KVORUM_JAVA_OPTS, -XX:MinHeapFreeRatio=75, MaxHeapFreeRatio=75 MinHeapFreeRatio=75",
+        "g1, KVORUM_JAVA_OPTS, -Xmx48m, MaxHeapSize=50331648",
+        "g1, KVORUM_JAVA_OPTS, -XX:MinHeapSize=128m, MinHeapSize=134217728",
+        "serial, KVORUM_JAVA_OPTS, -XX:InitialHeapSize=16m, InitialHeapSize=16777216",
+        "g1, KVORUM_JAVA_OPTS, -XX:MaxRAM=1g -XX:InitialRAMPercentage=25, InitialHeapSize=268435456"
+    })
+    void theDefaultsGiveWayToTheUsersOptions(String collector, String variable, String given, String flags)
+            throws Exception {
+        variables.put("KVORUM_COLLECTOR", collector);
+        variables.put(variable, given);
+
+        assertThat(launch(0, variables.getOrDefault("KVORUM_JAVA_OPTS", "")).replaceAll(".*Picked up .*", ""))
+                .contains(flags.split(" "));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"@", "-XX:VMOptionsFile="})
+    void theDefaultsGiveWayToAFurtherFileOfOptions(String prefix) throws Exception {
+        Path more = Files.writeString(directory.resolve("more"), "-XX:+UseG1GC\r\n'-XX:MaxHeapFreeRatio=20'\r\n");
+
+        assertThat(launch(0, "-Xmx256m " + prefix + more)).contains("-XX:+UseG1GC", "MaxHeapFreeRatio=20");
+    }
+
+    @Test
+    void theMinimumOfFreeHeapIsSetOnlyIfTheMaximumNeedsThat() throws Exception {
+        assertThat(launch(0, "-XX:MaxHeapFreeRatio=70")).doesNotContain("MinHeapFreeRatio");
+
+        Files.writeString(options, Files.readString(OPTIONS).replace("FreeRatio=40", "FreeRatio=30"));
+        assertThat(launch(0, "")).contains("MaxHeapFreeRatio=30", "MinHeapFreeRatio=15");
+    }
+
     /** The recipe of the manual. */
     @Test
     void theSerialCollectorsYoungGenerationCanBeEnlarged() throws Exception {

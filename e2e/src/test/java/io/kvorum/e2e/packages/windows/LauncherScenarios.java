@@ -166,6 +166,15 @@ final class LauncherScenarios {
         }
     }
 
+    @Test
+    void theDefaultsGiveWayToTheUsersOptions() throws Exception {
+        assertThat(jvmFlags("kvorum", "-XX:+UseG1GC -XX:MaxHeapFreeRatio=20 -XX:MinHeapSize=128m"))
+                .contains("MaxHeapFreeRatio=20", "MinHeapFreeRatio=10", "MinHeapSize=134217728");
+        assertThat(jvmFlags("kvorum", "-XX:MinHeapFreeRatio=75"))
+                .contains("MaxHeapFreeRatio=75", "MinHeapFreeRatio=75");
+        assertThat(jvmFlags("kvorum", "-XX:MaxHeapFreeRatio=70")).doesNotContain("MinHeapFreeRatio");
+    }
+
     private String jvmFlags(String program, String options) throws IOException, InterruptedException {
         ProcessBuilder launcher = launcher(program);
         launcher.environment().put("JAVA_TOOL_OPTIONS", options);

@@ -14,6 +14,7 @@ order_jars() {
       *":lib/$_kv_module-"[0-9]*) [ "${_kv_module%%-*}" = kvorum ] && is_several "$_kv_home/lib/$_kv_module"-[0-9]*.jar && continue ;;
     esac
     case $_kv_jar in
+      kvorum-formats-[0-9]*) ;; # A module that Kvorum no longer has. JarChecks names it in the log.
       [[:alpha:]]*-[0-9]*) _kv_added=$_kv_added$_kv_home/lib/$_kv_jar: ;;
       *) _kv_classes=$_kv_classes$_kv_home/lib/$_kv_jar: ;;
     esac

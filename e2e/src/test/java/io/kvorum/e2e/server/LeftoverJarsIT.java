@@ -64,6 +64,7 @@ final class LeftoverJarsIT {
         writeJar("lib/slf4j-api-1.7.jar", "org/slf4j/LoggerFactory.class");
         writeJar("lib/a-dropped-library-1.jar", "org/slf4j/Logger.class");
         writeJar("lib/kvorum-memory-0.0.1.jar", "META-INF/services/" + KvorumPlugin.class.getName());
+        writeJar("lib/kvorum-formats-0.1.0-SNAPSHOT.jar", "META-INF/services/" + KvorumPlugin.class.getName());
         PluginJar.write(lib.resolve("kvorum-freeze-1.0.jar"), FreezePlugin.class);
         PluginJar.write(lib.resolve("annotations-13.0.jar"), FreezePlugin.class);
 
@@ -71,7 +72,8 @@ final class LeftoverJarsIT {
                 .contains("interceptors: freeze")
                 .containsPattern("ignoring \\S*kvorum-distribution-0.0.1.jar")
                 .containsPattern("ignoring \\S*slf4j-api-1.7.jar")
-                .doesNotContain("annotations-13.0.jar", "tcnative");
+                .containsPattern("ignoring \\S*kvorum-formats-0.1.0-SNAPSHOT.jar.*earlier release")
+                .doesNotContain("kvorum-freeze-1.0.jar", "annotations-13.0.jar", "tcnative");
     }
 
     @Test

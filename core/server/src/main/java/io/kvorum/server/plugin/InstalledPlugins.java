@@ -27,7 +27,10 @@ public final class InstalledPlugins {
     public static PluginRegistry registry(Optional<Path> folder, List<KvorumPlugin> given) {
         Optional.ofNullable(System.getProperty(HOME_PROPERTY))
                 .map(home -> PluginFiles.jarsAt(Path.of(home, "lib")))
-                .ifPresent(jars -> JarChecks.warnOfOtherVersions(jars, InstalledPlugins.class.getClassLoader()));
+                .ifPresent(jars -> {
+                    JarChecks.warnOfOtherVersions(jars, InstalledPlugins.class.getClassLoader());
+                    JarChecks.warnOfRemovedModules(jars);
+                });
         return PluginRegistry.of(PluginLoader.load(InstalledPlugins.class.getClassLoader(), orDefault(folder), given));
     }
 

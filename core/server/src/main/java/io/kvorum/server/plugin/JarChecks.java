@@ -84,6 +84,16 @@ final class JarChecks {
         }
     }
 
+    /** Warns of the jars of modules that Kvorum no longer has. The launchers' {@code order_jars} omits them from the class path. */
+    static void warnOfRemovedModules(List<Path> jars) {
+        for (Path jar : jars) {
+            if (jar.getFileName().toString().matches("kvorum-formats-\\d.*")) {
+                LoggerFactory.getLogger(JarChecks.class)
+                        .warn("ignoring {}, because it is left over from an earlier release; delete it", jar);
+            }
+        }
+    }
+
     private static boolean hides(Path used, Path other, ClassLoader loader) {
         Set<String> hidden = classesIn(other);
         Optional<String> common =

@@ -43,6 +43,7 @@ final class RedeploymentIT {
                             "put: ",
                             "the embedded member has stopped: ",
                             "collected: true");
+            assertThat(container.log()).as("without SLF4J").contains("SEVERE: ").doesNotContain("INFO: ");
         }
     }
 }

@@ -29,7 +29,11 @@ record HiddenObject(Object target) {
 
     static synchronized NestedLoader loader() {
         if (loader == null) {
-            loader = NestedLoader.beside(HiddenObject.class, hasSlf4j2() ? List.of("org.slf4j.") : List.of());
+            boolean sharesSlf4j = hasSlf4j2();
+            if (!sharesSlf4j) {
+                JdkLogLevels.defaultToWarnings();
+            }
+            loader = NestedLoader.beside(HiddenObject.class, sharesSlf4j ? List.of("org.slf4j.") : List.of());
         }
         return loader;
     }

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  *
  * <p>The methods behave as those of {@code io.kvorum.server.Kvorum} do. The member logs through the application's SLF4J 2; without
- * it, through {@code java.util.logging}.
+ * it, through {@code java.util.logging}, and by default only warnings and errors.
  */
 public final class Kvorum implements AutoCloseable {
     private final HiddenObject server;

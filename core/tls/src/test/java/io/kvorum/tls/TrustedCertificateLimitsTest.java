@@ -3,6 +3,7 @@ package io.kvorum.tls;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.kvorum.net.tls.ForwardingCertificate;
 import io.kvorum.net.tls.TrustAnchors;
 import io.kvorum.tck.certificate.IssuedCertificate;
 import java.math.BigInteger;
@@ -14,11 +15,15 @@ import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Date;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import javax.net.ssl.X509ExtendedTrustManager;
+import javax.security.auth.x500.X500Principal;
 import org.bouncycastle.asn1.ASN1Encodable;
 import org.bouncycastle.asn1.ASN1ObjectIdentifier;
 import org.bouncycastle.asn1.DERNull;
@@ -251,6 +256,45 @@ final class TrustedCertificateLimitsTest {
 
         accepts(trusting(expired, other), leaf, first, second);
         rejects(trusting(expired, other), "", leaf, first, expired, notACa);
+    }
+
+    /** A path builder tries every order of CAs that name each other as issuers, because it checks the signatures last. */
+    @ParameterizedTest
+    @CsvSource({"true, 3", "true, 20", "false, 20"})
+    void casThatNoTrustedCaHasSignedAreNotSearched(boolean inOrder, int pairs) throws Exception {
+        IssuedCertificate root = root(VALID, ca());
+        IssuedCertificate upper = issue(root, "upper", ca());
+        IssuedCertificate lower = issue(upper, "lower", ca());
+        IssuedCertificate leaf = issue(lower, "leaf");
+        List<X509Certificate> surplus = new ArrayList<>();
+        AtomicInteger reads = new AtomicInteger();
+        IssuedCertificate issuer = certificate(null, "other", keys(), VALID, ca());
+        for (int i = 0; i < 2 * pairs; i++) {
+            issuer = issue(issuer, i % 2 == 0 ? "lower" : "other", ca());
+            surplus.add(new ForwardingCertificate(issuer.certificate()) {
+                private static final long serialVersionUID = 1L;
+
+                @Override
+                public X500Principal getSubjectX500Principal() {
+                    assertThat(reads.incrementAndGet()).isLessThan(20 * pairs);
+                    return super.getSubjectX500Principal();
+                }
+            });
+        }
+        List<X509Certificate> chain = new ArrayList<>(List.of(chain(leaf, lower, upper, root)));
+        chain.addAll(surplus);
+        if (!inOrder) {
+            Collections.reverse(chain.subList(1, chain.size()));
+        }
+        X509Certificate[] complete = chain.toArray(X509Certificate[]::new);
+        X509Certificate[] incomplete = chain.stream()
+                .filter(certificate -> !certificate.equals(lower.certificate()))
+                .toArray(X509Certificate[]::new);
+
+        trusting(root).checkClientTrusted(complete, "EC");
+        assertThatThrownBy(() -> new TrustAnchors(List.of(root.certificate()))
+                        .verify(incomplete, TrustAnchors.Purpose.CLIENT, null))
+                .hasMessageContaining("has no path to a trusted CA");
     }
 
     @Test

@@ -19,6 +19,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The trust manager of all TLS connections: the JDK's checks, followed by those of {@link TrustAnchors}. Thread-safe. */
 public final class CaTrustManager extends X509ExtendedTrustManager {
+    /** The JDK's TLS rejects longer chains by default, but native TLS does not. */
+    private static final int USUAL_CHAIN_MAX = 10;
+
     private final X509ExtendedTrustManager jdk;
     private final TrustAnchors anchors;
 
@@ -61,34 +64,34 @@ public final class CaTrustManager extends X509ExtendedTrustManager {
 
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String authType) throws CertificateException {
-        jdk.checkClientTrusted(HiddenConstraints.in(chain), authType);
+        jdk.checkClientTrusted(forJdk(chain), authType);
         anchors.verify(chain, TrustAnchors.Purpose.CLIENT, null);
     }
 
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String authType, Socket socket)
             throws CertificateException {
-        jdk.checkClientTrusted(HiddenConstraints.in(chain), authType, socket);
+        jdk.checkClientTrusted(forJdk(chain), authType, socket);
         anchors.verify(chain, TrustAnchors.Purpose.CLIENT, null);
     }
 
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String authType, SSLEngine engine)
             throws CertificateException {
-        jdk.checkClientTrusted(HiddenConstraints.in(chain), authType, engine);
+        jdk.checkClientTrusted(forJdk(chain), authType, engine);
         anchors.verify(chain, TrustAnchors.Purpose.CLIENT, null);
     }
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String authType) throws CertificateException {
-        jdk.checkServerTrusted(HiddenConstraints.in(chain), authType);
+        jdk.checkServerTrusted(forJdk(chain), authType);
         anchors.verify(chain, TrustAnchors.Purpose.SERVER, null);
     }
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String authType, Socket socket)
             throws CertificateException {
-        jdk.checkServerTrusted(HiddenConstraints.in(chain), authType, socket);
+        jdk.checkServerTrusted(forJdk(chain), authType, socket);
         String host = socket instanceof SSLSocket tls ? host(tls.getSSLParameters(), tls.getHandshakeSession()) : null;
         anchors.verify(chain, TrustAnchors.Purpose.SERVER, host);
     }
@@ -96,9 +99,14 @@ public final class CaTrustManager extends X509ExtendedTrustManager {
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String authType, SSLEngine engine)
             throws CertificateException {
-        jdk.checkServerTrusted(HiddenConstraints.in(chain), authType, engine);
+        jdk.checkServerTrusted(forJdk(chain), authType, engine);
         String host = engine == null ? null : host(engine.getSSLParameters(), engine.getHandshakeSession());
         anchors.verify(chain, TrustAnchors.Purpose.SERVER, host);
+    }
+
+    /** A short chain stays complete, so that the JDK reports what is wrong with it. */
+    private X509Certificate[] forJdk(X509Certificate[] chain) {
+        return HiddenConstraints.in(chain.length > USUAL_CHAIN_MAX ? SignedCas.in(chain, anchors.trusted()) : chain);
     }
 
     /** The host that the JDK has compared with the certificate; null if none. */

@@ -47,7 +47,7 @@ public record TrustAnchors(List<X509Certificate> trusted) {
             PathLimits.checkOwnLimits(leaf, purpose);
             return;
         }
-        List<X509Certificate> presented = List.of(HiddenConstraints.in(chain));
+        List<X509Certificate> presented = List.of(HiddenConstraints.in(SignedCas.in(chain, trusted)));
         AtomicReference<CertificateException> rejection = new AtomicReference<>(
                 PathLimits.violation(leaf, "has no path to a trusted CA", PKIXReason.NO_TRUST_ANCHOR));
         // One at a time, because a path checker is not told which anchor the builder has chosen.

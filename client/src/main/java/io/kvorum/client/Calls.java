@@ -231,7 +231,7 @@ final class Calls {
             return null;
         }
         Deadline share = deadline.share(attempts.untriedBesides(member));
-        return new StreamSource(member, member.poolToUse(traffic), since, deadline, share, headers);
+        return new StreamSource(member, member.poolToUse(traffic), since, deadline, share, headers, only == null);
     }
 
     static Map<String, String> metadata(String token, String name) {

@@ -96,11 +96,22 @@ final class ConnectionPool {
 
     /** @throws EtcdException if the member is unreachable; no request has been sent in that case */
     Http2Stream open(
-            String method, Map<String, String> metadata, Deadline callDeadline, Deadline connectDeadline, long since) {
+            String method,
+            Map<String, String> metadata,
+            Deadline callDeadline,
+            Deadline connectDeadline,
+            long since,
+            boolean guarded) {
         Http2Connection fresh = null;
         while (true) {
             for (Http2Connection connection : connections) {
-                Http2Stream stream = connection.hasRoom() ? connection.tryOpen(method, metadata, callDeadline) : null;
+                if (!connection.hasRoom()) {
+                    continue;
+                }
+                if (guarded) {
+                    member.members.guard.check(member, connection.clusterId, member.members.inUse());
+                }
+                Http2Stream stream = connection.tryOpen(method, metadata, callDeadline);
                 if (stream != null) {
                     return stream;
                 }
@@ -165,17 +176,20 @@ final class ConnectionPool {
         @Override
         public void run() {
             Dial dial = null;
+            Http2Connection made = null;
             try {
                 TimeUnit.NANOSECONDS.sleep(delay);
                 HttpProxy proxy =
                         HttpProxy.select(endpoint, settings.proxyVariables()).orElse(null);
                 Endpoint firstHop = proxy == null ? endpoint : proxy.address();
                 dial = new Dial(endpoint, tls, proxy);
-                Http2Connection made;
                 try {
                     made = dial.connect(firstHop.addresses(), Deadline.in(settings.attemptTimeout()));
                 } catch (IOException failure) {
                     throw proxy == null ? failure : proxy.explain(failure);
+                }
+                if (member.members.several) {
+                    member.members.guard.identify(member, made, Deadline.in(settings.attemptTimeout()));
                 }
                 adopt(made);
                 member.connected(made);
@@ -184,6 +198,11 @@ final class ConnectionPool {
                 connectFailed(failure);
                 member.connectFailed(failure);
                 result.completeExceptionally(failure);
+                if (made != null) {
+                    Thread.interrupted();
+                    made.close();
+                    made.join();
+                }
             }
             Thread.interrupted(); // meant for the attempt, which has ended
             if (dial != null) {
@@ -227,6 +246,9 @@ final class ConnectionPool {
         for (Http2Connection connection : connections) {
             connection.tend(pingInterval, settings.pingTimeout());
             connection.closeIfIdle(pingInterval);
+            if (connection.clusterIdPending) {
+                connection.retireIfOlderThan(REPLACEMENT_AGE);
+            }
         }
     }
 

@@ -19,7 +19,8 @@ final class Member implements Choice.Candidate {
         RENEWALS
     }
 
-    private final Members members;
+    final Members members;
+
     private final Endpoint endpoint;
     private final Settings settings;
     private final ConnectionPool calls;
@@ -87,9 +88,13 @@ final class Member implements Choice.Candidate {
         Remedy remedy = Remedy.of(failure);
         health.failed(System.nanoTime(), remedy);
         if (remedy.needsNewConnection()) {
-            calls.replaceConnections();
-            renewals.replaceConnections();
+            replaceConnections();
         }
+    }
+
+    void replaceConnections() {
+        calls.replaceConnections();
+        renewals.replaceConnections();
     }
 
     void connected(Http2Connection connection) {
@@ -137,8 +142,8 @@ final class Member implements Choice.Candidate {
     /** The health service needs no login, and a learner or a member without a leader rejects it like any other call. */
     private void runProbe(long probedAt) {
         Deadline deadline = Deadline.in(settings.attemptTimeout().multipliedBy(2));
-        try (Http2Stream stream =
-                calls.open("grpc.health.v1.Health/Check", Map.of("hasleader", "true"), deadline, deadline, probedAt)) {
+        try (Http2Stream stream = calls.open(
+                "grpc.health.v1.Health/Check", Map.of("hasleader", "true"), deadline, deadline, probedAt, false)) {
             stream.send(new byte[0], true, deadline);
             stream.next(deadline, settings.largestAnswer());
             served();

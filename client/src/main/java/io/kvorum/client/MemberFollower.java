@@ -31,6 +31,7 @@ final class MemberFollower implements Runnable {
         this.members = members;
         this.interval = interval;
         configured = members.inUse();
+        members.several = true;
     }
 
     @Override

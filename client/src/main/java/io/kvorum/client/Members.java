@@ -21,6 +21,11 @@ final class Members implements Choice.Progress {
 
     final SharedObjects shared = new SharedObjects();
 
+    final ClusterGuard guard;
+
+    /** False while the client can only ever have one endpoint, so that it need not ask for cluster IDs. */
+    volatile boolean several;
+
     /** The bytes that further asynchronous calls may take. Fair, so that small requests do not starve a large one. */
     final Semaphore asyncBuffer;
 
@@ -50,6 +55,8 @@ final class Members implements Choice.Progress {
             secure |= endpoint.secure();
         }
         this.settings = settings;
+        guard = new ClusterGuard(settings.warnings());
+        several = settings.endpoints().size() > 1;
         tls = new ClientTls(settings.tls(), settings.warnings());
         if (secure) {
             tls.context(); // fails the builder if a file is unusable

@@ -13,6 +13,7 @@ import java.util.Map;
  * @param connectDeadline the deadline for getting a connection
  * @param share this attempt's share of the call's time, if the other members got as much
  * @param headers the application's, for all streams of the attempt
+ * @param guarded false if the application has named the member, which may then belong to any cluster
  */
 record StreamSource(
         Member member,
@@ -20,7 +21,8 @@ record StreamSource(
         long since,
         Deadline connectDeadline,
         Deadline share,
-        Map<String, String> headers) {
+        Map<String, String> headers,
+        boolean guarded) {
     void connect() {
         var unused = pool.awaitConnection(connectDeadline, since);
     }
@@ -31,7 +33,7 @@ record StreamSource(
             all = new HashMap<>(headers);
             all.putAll(metadata);
         }
-        return pool.open(method, all, callDeadline, connectDeadline, since);
+        return pool.open(method, all, callDeadline, connectDeadline, since, guarded);
     }
 
     /** Makes a repeatable call that needs no token; see {@link ResponseWait}. */

@@ -260,11 +260,12 @@ final class AsyncCallsTest {
     void aMemberThatDoesNotReadDelaysNoCallToAnother() throws Exception {
         CompletableFuture<Void> resumed = new CompletableFuture<>();
         CountDownLatch paused = new CountDownLatch(1);
+        EtcdClient client = toBoth();
+        client.get("connected");
         first.on("Put", DONE).onHeaders = () -> {
             paused.countDown();
             resumed.join();
         };
-        EtcdClient client = toBoth();
         CompletableFuture<Long> large =
                 Keys.strings(client.at(first.endpoint())).putAsync("a", "x".repeat(200_000));
         paused.await();

@@ -23,6 +23,12 @@ public final class Http2Connection implements AutoCloseable {
     /** Raises the connection's window from its default to the maximum, as each stream has its own limit. */
     private static final int WINDOW_INCREMENT = Integer.MAX_VALUE - Frames.DEFAULT_WINDOW;
 
+    /** The ID of the server's cluster; 0 if it is unknown. Set before the connection is shared, like {@link #clusterIdPending}. */
+    public long clusterId;
+
+    /** Whether the server could not give its cluster ID yet, so that a later connection should ask again. */
+    public boolean clusterIdPending;
+
     private final long openedAt = System.nanoTime();
     private final Socket socket;
     private final ChannelSocket wire;

@@ -2,6 +2,8 @@ package io.kvorum.client.http2;
 
 import com.google.protobuf.MessageLite;
 import io.kvorum.api.etcdserverpb.ResponseHeader;
+import io.kvorum.api.etcdserverpb.WatchRequest;
+import io.kvorum.api.etcdserverpb.WatchResponse;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -37,6 +39,9 @@ public final class FakeMember implements AutoCloseable {
     /** Runs when a call begins, before the member sends any frame for it. */
     public volatile Runnable onHeaders = () -> {};
 
+    /** Answers the watch by which a client with several endpoints asks for the cluster ID. {@link #calls} omits it. */
+    public volatile Method identification = inCluster(0);
+
     private final Map<String, Method> methods = new ConcurrentHashMap<>();
     private final ServerSocket server;
     private final ConcurrentLinkedQueue<Socket> sockets = new ConcurrentLinkedQueue<>();
@@ -50,6 +55,14 @@ public final class FakeMember implements AutoCloseable {
         Thread thread = new Thread(this::accept, "fake member");
         thread.setDaemon(true);
         thread.start();
+    }
+
+    public static Method inCluster(long id) {
+        return call -> call.send(WatchResponse.newBuilder()
+                .setHeader(ResponseHeader.newBuilder().setClusterId(id))
+                .setCreated(true)
+                .setCanceled(true)
+                .build());
     }
 
     public String endpoint() {
@@ -207,6 +220,11 @@ public final class FakeMember implements AutoCloseable {
                 int end = at + 5 + Frames.number(all, at + 1);
                 request = Arrays.copyOfRange(all, at + 5, end);
                 at = end;
+                if (name.equals("Watch")
+                        && WatchRequest.parseFrom(request).getCreateRequest().getStartRevision() < 0) {
+                    identification.answer(this);
+                    continue;
+                }
                 calls.add(this);
                 methods.getOrDefault(name, call -> call.fail(12, "unknown method"))
                         .answer(this);

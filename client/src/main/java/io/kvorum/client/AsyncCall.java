@@ -4,6 +4,7 @@ import com.google.protobuf.Parser;
 import io.kvorum.api.error.Retry;
 import io.kvorum.api.error.StatusCode;
 import io.kvorum.client.background.Scheduler;
+import io.kvorum.client.background.Stage;
 import io.kvorum.client.error.EtcdException;
 import io.kvorum.client.http2.Deadline;
 import io.kvorum.client.http2.Http2Stream;
@@ -11,7 +12,6 @@ import java.time.Duration;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
@@ -22,19 +22,20 @@ import org.jspecify.annotations.Nullable;
  * a serial queue, one for choosing and one for each member, so a stalled member delays only the calls to it.
  */
 final class AsyncCall<A> {
-    /** The memory of a call besides its request, in bytes. */
-    static final int OVERHEAD = 2048;
-
     private final CompletableFuture<A> result = new CompletableFuture<>();
     private final AtomicBoolean woken = new AtomicBoolean();
     private final Calls calls;
     private final Call call;
     private final Parser<A> parser;
     private final Scheduler scheduler;
+    private final @Nullable Stage parent = Stage.current();
+    private final AsyncBuffer buffer;
     private volatile boolean ended;
 
     // Guarded by this. While a step is running, only its thread uses the call.
-    private int reserved;
+    private long reserved;
+    private boolean largeResponse;
+    private int responseBytes;
     private @Nullable Deadline backoff = Deadline.PASSED;
     private @Nullable Future<?> queued;
     private @Nullable Thread running;
@@ -48,39 +49,29 @@ final class AsyncCall<A> {
         this.call = call;
         this.parser = parser;
         scheduler = calls.shared().scheduler();
+        buffer = calls.asyncBuffer().atDepth(Stage.depthBelow(parent));
     }
 
     /** Blocks until the client's buffer has room for this many bytes, at most until the call's deadline. */
-    CompletableFuture<A> start(int bytes) {
+    CompletableFuture<A> start(long bytes, boolean large) {
         try {
             if (calls.isClosed()) {
                 throw calls.closedFailure();
             }
             call.start();
-            reserve(bytes);
+            if (bytes > 0) {
+                buffer.reserve(bytes, large, call.deadline, calls);
+            }
+            reserved = bytes;
+            largeResponse = large;
         } catch (EtcdException failure) {
             call.report(failure);
             return CompletableFuture.failedFuture(failure);
         }
         // Covers cancel, orTimeout and any other completion from outside.
         result.whenComplete((response, failure) -> wake());
-        proceed(false);
+        proceed();
         return result;
-    }
-
-    private void reserve(int bytes) {
-        try {
-            if (bytes > 0 && !calls.asyncBuffer().tryAcquire(bytes, call.deadline.left(), TimeUnit.NANOSECONDS)) {
-                String text =
-                        "too many asynchronous calls are in progress: make fewer, or raise the client's asyncBuffer";
-                throw new EtcdException(StatusCode.RESOURCE_EXHAUSTED, text, Retry.SAFE, null);
-            }
-        } catch (InterruptedException interrupted) {
-            throw Deadline.interrupted(interrupted).beforeWriting();
-        }
-        synchronized (this) {
-            reserved = bytes;
-        }
     }
 
     /** Runs under a connection's lock, so it must not take this call's. */
@@ -88,13 +79,12 @@ final class AsyncCall<A> {
         if (!ended && woken.compareAndSet(false, true)) {
             scheduler.deliver(() -> {
                 woken.set(false);
-                proceed(true);
+                proceed();
             });
         }
     }
 
-    /** @param onCallbackThread whether this thread may run the application's dependent stages */
-    private void proceed(boolean onCallbackThread) {
+    private void proceed() {
         A response = null;
         Throwable failure = null;
         synchronized (this) {
@@ -114,18 +104,17 @@ final class AsyncCall<A> {
             }
             end();
         }
-        Runnable completion = completion(response, failure);
-        if (onCallbackThread) {
-            scheduler.callApplication(completion);
-        } else {
-            scheduler.deliver(() -> scheduler.callApplication(completion));
-        }
+        scheduler.complete(parent, completion(response, failure));
     }
 
     private Runnable completion(@Nullable A response, @Nullable Throwable failure) {
+        int size = responseBytes;
         return () -> {
             call.report(failure);
             var unused = failure == null ? result.complete(response) : result.completeExceptionally(failure);
+            if (reserved > 0) {
+                buffer.delivered(reserved, size);
+            }
         };
     }
 
@@ -176,7 +165,9 @@ final class AsyncCall<A> {
             wakeAt(stream == null ? sent.nextCheck() : call.deadline);
             return null;
         }
-        A response = Exchange.polledAnswer(stream, call.deadline, calls.largestAnswer(), parser);
+        byte[] message = Exchange.polledAnswer(stream, call.deadline, calls.largestAnswer());
+        A response = Exchange.parsed(message, parser);
+        responseBytes = message.length;
         call.succeeded(stream);
         return response;
     }
@@ -201,7 +192,7 @@ final class AsyncCall<A> {
                 running = null;
                 Thread.interrupted(); // meant for the step
             }
-            proceed(false);
+            proceed();
         });
     }
 
@@ -230,6 +221,8 @@ final class AsyncCall<A> {
         }
         closeResponse();
         call.close();
-        calls.asyncBuffer().release(reserved);
+        if (reserved > 0) {
+            buffer.ended(reserved, largeResponse, responseBytes);
+        }
     }
 }

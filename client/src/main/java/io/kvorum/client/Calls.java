@@ -3,6 +3,7 @@ package io.kvorum.client;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
+import io.kvorum.api.etcdserverpb.PutRequest;
 import io.kvorum.client.Call.Repeat;
 import io.kvorum.client.Member.Traffic;
 import io.kvorum.client.MethodCalls.ResponseReader;
@@ -17,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
 
 /** Makes calls, and retries them where that is safe. Immutable except for the state that all calls of a client share. Thread-safe. */
@@ -162,14 +162,15 @@ final class Calls {
 
     /** Starts {@link #read}, {@link #write} or {@link #change}. Blocks only while the client's buffer is full. */
     <A> CompletableFuture<A> async(String method, MessageLite request, Parser<A> parser, Repeat repeat) {
-        long bytes = (long) request.getSerializedSize() + AsyncCall.OVERHEAD;
+        boolean largeResponse = !(request instanceof PutRequest put) || put.getPrevKv();
         return new AsyncCall<>(this, call(method, request, repeat, settings.timeout()), incoming(parser))
-                .start((int) Math.min(bytes, settings.asyncBuffer()));
+                .start((long) request.getSerializedSize() + AsyncBuffer.OVERHEAD, largeResponse);
     }
 
     /** Starts {@link #await}. It takes no room in the buffer, because the calls that end its wait may need that room. */
     <A> CompletableFuture<A> awaitAsync(String method, MessageLite request, Parser<A> parser) {
-        return new AsyncCall<>(this, call(method, request, Repeat.NEVER, Duration.ZERO), incoming(parser)).start(0);
+        return new AsyncCall<>(this, call(method, request, Repeat.NEVER, Duration.ZERO), incoming(parser))
+                .start(0, false);
     }
 
     private Call call(String method, MessageLite request, Repeat repeat, Duration defaultTimeout) {
@@ -198,8 +199,8 @@ final class Calls {
         return members.shared;
     }
 
-    Semaphore asyncBuffer() {
-        return members.asyncBuffer;
+    AsyncBuffer asyncBuffer() {
+        return shared().get(AsyncBuffer.class, () -> new AsyncBuffer(settings.asyncBuffer(), 0));
     }
 
     /** Names the members that a call can use. */

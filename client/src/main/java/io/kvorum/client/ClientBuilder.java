@@ -176,8 +176,10 @@ public final class ClientBuilder {
     }
 
     /**
-     * Limits the asynchronous calls in progress. Each counts as the size of its request plus 2 KiB, and one is always allowed. At the
-     * limit, starting another blocks; if its timeout expires first, it fails with {@code RESOURCE_EXHAUSTED}. The default is 32 MiB.
+     * Limits the asynchronous calls in progress. Each counts as its request, its response and 2 KiB until its dependent stages have run, and
+     * one is always allowed. A response that has not arrived counts like the largest recent ones, and as at least 1/1024 of the limit; that
+     * of a plain put does not count. At the limit, starting another call blocks; if its timeout expires first, it fails with
+     * {@code RESOURCE_EXHAUSTED}. Calls that stages start have two further buffers of this size. The default is 32 MiB.
      */
     public ClientBuilder asyncBuffer(int bytes) {
         if (bytes <= 0) {

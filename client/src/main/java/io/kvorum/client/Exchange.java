@@ -35,12 +35,12 @@ final class Exchange {
     }
 
     /** The same for a stream that has been {@linkplain Http2Stream#poll polled}. */
-    static <A> A polledAnswer(Http2Stream stream, Deadline deadline, int largest, Parser<A> parser) {
+    static byte[] polledAnswer(Http2Stream stream, Deadline deadline, int largest) {
         byte[] message = stream.next(deadline, largest);
         if (message == null || stream.next(deadline, largest) != null) {
             throw notOneResponse(message == null);
         }
-        return parsed(message, parser);
+        return message;
     }
 
     private static EtcdException notOneResponse(boolean none) {

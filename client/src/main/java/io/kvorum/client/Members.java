@@ -9,7 +9,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Condition;
@@ -25,9 +24,6 @@ final class Members implements Choice.Progress {
 
     /** False while the client can only ever have one endpoint, so that it need not ask for cluster IDs. */
     volatile boolean several;
-
-    /** The bytes that further asynchronous calls may take. Fair, so that small requests do not starve a large one. */
-    final Semaphore asyncBuffer;
 
     /** Includes the members that are no longer in use, because calls and views may still refer to them. */
     private final List<Member> all = new CopyOnWriteArrayList<>();
@@ -49,7 +45,6 @@ final class Members implements Choice.Progress {
     private volatile boolean started;
 
     Members(Settings settings) {
-        asyncBuffer = new Semaphore(settings.asyncBuffer(), true);
         boolean secure = false;
         for (Endpoint endpoint : settings.endpoints()) {
             secure |= endpoint.secure();

@@ -290,7 +290,7 @@ final class AsyncCallsTest {
     @Test
     void aFullBufferHoldsBackFurtherCallsUntilOneEnds() throws Exception {
         first.on("Lock", DONE);
-        EtcdClient client = build(TestClients.to(first.endpoint()).asyncBuffer(2 * AsyncCall.OVERHEAD));
+        EtcdClient client = build(TestClients.to(first.endpoint()).asyncBuffer(2 * AsyncBuffer.OVERHEAD));
         CompletableFuture<?> one = client.kv().putAsync(PUT);
         CompletableFuture<?> two = client.kv().putAsync(PUT);
 

@@ -4,7 +4,6 @@ import io.kvorum.host.JoinableThreads;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Queue;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -14,25 +13,32 @@ import org.jspecify.annotations.Nullable;
  * Runs tasks that are usually short but may block. One thread serves any number of short tasks; while tasks wait and all threads are in
  * {@link #runBlocking}, the number of threads doubles every 10 ms. A cached thread pool would instead start a thread for each task of a
  * burst. Thread-safe.
+ *
+ * <p>Beyond the limit, the tasks may be waiting for queued ones, so there is one more thread for each 10 ms of the longest time in which no
+ * task has returned.
  */
 final class CallbackPool {
     private static final long DELAY_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(10);
 
     private final JoinableThreads factory = JoinableThreads.daemons("etcd-client callbacks");
     private final ScheduledExecutorService timer;
+    private final int limit;
     private final AtomicInteger blocking = new AtomicInteger();
 
     // Guarded by this
     private final Queue<Queued> queue = new ArrayDeque<>();
     private int threads;
     private int busy;
+    private int stalledChecks;
+    private int longestStall;
     private boolean checkScheduled;
     private boolean closed;
 
     private record Queued(Runnable task, long since) {}
 
-    CallbackPool(ScheduledExecutorService timer) {
+    CallbackPool(ScheduledExecutorService timer, int limit) {
         this.timer = timer;
+        this.limit = limit;
     }
 
     synchronized void execute(Runnable task) {
@@ -58,12 +64,8 @@ final class CallbackPool {
 
     private void scheduleCheck() {
         if (!checkScheduled) {
-            try {
-                timer.schedule(this::check, DELAY_NANOS_MAX, TimeUnit.NANOSECONDS);
-                checkScheduled = true;
-            } catch (RejectedExecutionException timerStopped) {
-                start(queue.size() - (threads - busy));
-            }
+            timer.schedule(this::check, DELAY_NANOS_MAX, TimeUnit.NANOSECONDS);
+            checkScheduled = true;
         }
     }
 
@@ -72,7 +74,9 @@ final class CallbackPool {
         Queued oldest = queue.peek();
         if (oldest != null) {
             if (blocking.get() >= threads && System.nanoTime() - oldest.since() >= DELAY_NANOS_MAX) {
-                start(Math.min(queue.size(), Math.max(1, threads)));
+                longestStall = Math.max(longestStall, stalledChecks++);
+                int allowed = limit - threads + Math.min(longestStall, Integer.MAX_VALUE - limit);
+                start(Math.min(allowed, Math.min(queue.size(), Math.max(1, threads))));
             }
             scheduleCheck();
         }
@@ -99,6 +103,8 @@ final class CallbackPool {
 
     private synchronized @Nullable Runnable finishAndTake() {
         busy--;
+        stalledChecks = 0;
+        longestStall = busy == 0 ? 0 : longestStall;
         return take();
     }
 

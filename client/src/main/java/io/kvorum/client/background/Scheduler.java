@@ -3,6 +3,7 @@ package io.kvorum.client.background;
 import io.kvorum.client.error.EtcdException;
 import io.kvorum.host.JoinableThreads;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -14,6 +15,8 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs timers, background requests and application callbacks, each kind on its own threads, so that neither the network nor the
@@ -23,6 +26,7 @@ public final class Scheduler {
     static final Duration IDLE_TIMEOUT = Duration.ofSeconds(1);
 
     private static final int REQUEST_THREADS = 4;
+    private static final int STAGE_THREADS = 64;
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(1);
 
     private final JoinableThreads timerThreads = JoinableThreads.daemons("etcd-client timer");
@@ -30,10 +34,14 @@ public final class Scheduler {
     private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1, timerThreads);
     private final ThreadPoolExecutor requests = new ThreadPoolExecutor(
             REQUEST_THREADS, REQUEST_THREADS, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), requestThreads);
-    private final CallbackPool callbacks = new CallbackPool(timer);
+    private final CallbackPool callbacks = new CallbackPool(timer, Integer.MAX_VALUE);
 
     /** Apart from {@link #callbacks}, so that a backlog of responses cannot delay the news that a lease is lost. */
-    private final CallbackPool deliveries = new CallbackPool(timer);
+    private final CallbackPool deliveries = new CallbackPool(timer, Integer.MAX_VALUE);
+
+    private final List<CallbackPool> stages = Stream.generate(() -> new CallbackPool(timer, STAGE_THREADS))
+            .limit(Stage.DEPTHS)
+            .toList();
 
     private final Map<String, ThreadPoolExecutor> queues = new ConcurrentHashMap<>();
     private final Set<CompletableFuture<Void>> timers = ConcurrentHashMap.newKeySet();
@@ -55,15 +63,11 @@ public final class Scheduler {
     public CompletableFuture<Void> after(long nanos) {
         CompletableFuture<Void> due = new CompletableFuture<>();
         timers.add(due);
-        try {
-            Future<?> task = timer.schedule(() -> due.complete(null), nanos, TimeUnit.NANOSECONDS);
-            due.whenComplete((done, failure) -> {
-                timers.remove(due);
-                task.cancel(false);
-            });
-        } catch (RejectedExecutionException stopped) {
+        Future<?> task = timer.schedule(() -> due.complete(null), nanos, TimeUnit.NANOSECONDS);
+        due.whenComplete((done, failure) -> {
             timers.remove(due);
-        }
+            task.cancel(false);
+        });
         if (closed.isDone()) {
             due.completeExceptionally(clientClosed());
         }
@@ -73,15 +77,11 @@ public final class Scheduler {
     /** Runs a task that must not block after a delay, or as soon as the client is closed. Cancelling the result frees the timer. */
     public Future<?> at(long nanos, Runnable task) {
         FutureTask<?> once = new FutureTask<>(task, null);
-        try {
-            Future<?> scheduled = timer.schedule(once, nanos, TimeUnit.NANOSECONDS);
-            if (!closed.isDone()) {
-                return scheduled;
-            }
-            scheduled.cancel(false);
-        } catch (RejectedExecutionException stopped) {
-            // Runs below.
+        Future<?> scheduled = timer.schedule(once, nanos, TimeUnit.NANOSECONDS);
+        if (!closed.isDone()) {
+            return scheduled;
         }
+        scheduled.cancel(false);
         once.run();
         return once;
     }
@@ -118,6 +118,13 @@ public final class Scheduler {
         deliveries.runBlocking(code);
     }
 
+    /** Completes an asynchronous call that {@code parent} has started, on a limited number of threads. */
+    public void complete(@Nullable Stage parent, Runnable completion) {
+        Stage stage = new Stage(parent, completion);
+        CallbackPool pool = stages.get(stage.depth);
+        pool.execute(() -> pool.runBlocking(stage));
+    }
+
     /** Queues a task that makes requests. After the client was closed it runs on the calling thread, where its requests fail at once. */
     public void request(Runnable task) {
         try {
@@ -151,8 +158,10 @@ public final class Scheduler {
         requests.shutdown();
         requestThreads.joinInterruptibly(CLOSE_TIMEOUT);
         deliveries.close(CLOSE_TIMEOUT);
+        stages.forEach(pool -> pool.close(CLOSE_TIMEOUT));
         callbacks.close(CLOSE_TIMEOUT);
-        timer.shutdown();
+        timer.setKeepAliveTime(
+                1, TimeUnit.MILLISECONDS); // no shutdown, because the remaining callbacks may need threads
         timerThreads.joinInterruptibly(CLOSE_TIMEOUT);
     }
 

@@ -3,7 +3,6 @@ package io.kvorum.client;
 import io.kvorum.api.error.Retry;
 import io.kvorum.client.ClientListener.EndedCall;
 import io.kvorum.client.Member.Traffic;
-import io.kvorum.client.MethodCalls.ResponseReader;
 import io.kvorum.client.error.EtcdException;
 import io.kvorum.client.http2.Deadline;
 import io.kvorum.client.http2.Http2Stream;
@@ -18,16 +17,6 @@ import org.jspecify.annotations.Nullable;
  * {@link AsyncCall} takes them as events arrive. Not thread-safe.
  */
 final class Call {
-    /** Whether a call can be retried when its outcome is unknown. */
-    enum Repeat {
-        /** The call is read-only or idempotent. */
-        ALWAYS,
-        /** A retry could apply the change twice, unless the call has a request id and the members remember it. */
-        WITH_ID,
-        /** A retry could apply the change twice. */
-        NEVER
-    }
-
     final Deadline deadline;
 
     private final Calls calls;
@@ -61,7 +50,7 @@ final class Call {
     }
 
     /** Blocks until the call has ended. */
-    <A> A run(ResponseReader<A> reader) {
+    <A> A run(Exchange.Reader<A> reader) {
         Throwable outcome = null;
         try {
             start();

@@ -4,9 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
 import io.kvorum.api.etcdserverpb.PutRequest;
-import io.kvorum.client.Call.Repeat;
 import io.kvorum.client.Member.Traffic;
-import io.kvorum.client.MethodCalls.ResponseReader;
 import io.kvorum.client.background.RenewalClock;
 import io.kvorum.client.background.SharedObjects;
 import io.kvorum.client.error.EtcdException;
@@ -32,12 +30,13 @@ final class Calls {
     private final Login login;
     private final RequestIds ids;
 
-    /** The options of this view; null for the default timeout, any member, no caller-supplied request id, and all keys. */
-    private final @Nullable Duration timeout;
+    /** The options of this view, which are set only while it is created. Null for any member, no caller's request id, and all keys. */
+    private @Nullable Member only;
 
-    private final @Nullable Member only;
-    private final @Nullable String id;
-    private final @Nullable Namespace namespace;
+    private @Nullable String id;
+    private @Nullable Namespace namespace;
+    private @Nullable Duration timeout;
+    private boolean persistent;
 
     /**
      * A streaming call, with what is needed to recover from its failure.
@@ -47,59 +46,54 @@ final class Calls {
     record OpenStream(Http2Stream stream, Member member, String token) {}
 
     Calls(Members members, Settings settings) {
-        this(members, settings, new Login(settings), new RequestIds(), null, null, null, null);
-    }
-
-    private Calls(
-            Members members,
-            Settings settings,
-            Login login,
-            RequestIds ids,
-            @Nullable Duration timeout,
-            @Nullable Member only,
-            @Nullable String id,
-            @Nullable Namespace namespace) {
         this.members = members;
         this.settings = settings;
-        this.login = login;
-        this.ids = ids;
-        this.timeout = timeout;
-        this.only = only;
-        this.id = id;
-        this.namespace = namespace;
+        login = new Login(settings);
+        ids = new RequestIds();
+        persistent = settings.persistent();
     }
 
-    Calls within(Duration time) {
-        return new Calls(members, settings, login, ids, time, only, id, namespace);
+    private Calls(Calls base, @Nullable Member only, boolean persistent) {
+        members = base.members;
+        settings = base.settings;
+        login = base.login;
+        ids = base.ids;
+        id = base.id;
+        namespace = base.namespace;
+        timeout = base.timeout;
+        this.only = only;
+        this.persistent = persistent;
     }
 
     Calls persistent() {
-        return new Calls(members, settings.withPersistence(true), login, ids, timeout, only, id, namespace);
+        return new Calls(this, only, true);
     }
 
     Calls at(String endpoint) {
-        return new Calls(members, settings, login, ids, timeout, members.named(endpoint), id, namespace);
+        return new Calls(this, members.named(endpoint), persistent);
     }
 
     /** A view that calls only this member, and does not wait for it to recover. */
     Calls once(Member member) {
-        return new Calls(members, settings.withPersistence(false), login, ids, timeout, member, id, namespace);
+        return new Calls(this, member, false);
+    }
+
+    Calls within(Duration time) {
+        Calls view = new Calls(this, only, persistent);
+        view.timeout = time;
+        return view;
     }
 
     Calls called(String requestId) {
-        return new Calls(members, settings, login, ids, timeout, only, requestId, namespace);
+        Calls view = new Calls(this, only, persistent);
+        view.id = requestId;
+        return view;
     }
 
     Calls inNamespace(String prefix) {
-        return new Calls(
-                members,
-                settings,
-                login,
-                ids,
-                timeout,
-                only,
-                id,
-                new Namespace(ByteString.copyFromUtf8(namespace() + prefix)));
+        Calls view = new Calls(this, only, persistent);
+        view.namespace = new Namespace(ByteString.copyFromUtf8(namespace() + prefix));
+        return view;
     }
 
     String namespace() {
@@ -127,7 +121,7 @@ final class Calls {
         return call(method, request, Repeat.ALWAYS, settings.timeout()).run(Exchange.reader(incoming(parser)));
     }
 
-    <A> A read(String method, MessageLite request, ResponseReader<A> reader) {
+    <A> A read(String method, MessageLite request, Exchange.Reader<A> reader) {
         if (namespace != null) {
             throw new IllegalStateException(
                     "a namespace cannot remove its prefix from a response that is read incrementally");
@@ -214,7 +208,7 @@ final class Calls {
     }
 
     Attempts attempts() {
-        return new Attempts(this, settings.persistent());
+        return new Attempts(this, persistent);
     }
 
     /** Null if no member is ready, and the choice must not block. */

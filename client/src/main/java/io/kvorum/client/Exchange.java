@@ -4,7 +4,6 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Parser;
 import io.kvorum.api.error.Retry;
 import io.kvorum.api.error.StatusCode;
-import io.kvorum.client.MethodCalls.ResponseReader;
 import io.kvorum.client.error.EtcdException;
 import io.kvorum.client.http2.Deadline;
 import io.kvorum.client.http2.Http2Stream;
@@ -15,10 +14,15 @@ import java.io.InputStream;
 final class Exchange {
     private static final int BUFFERED_BYTES = 1 << 20;
 
+    /** Decodes a response while it arrives. */
+    interface Reader<A> {
+        A read(InputStream message, int length) throws IOException;
+    }
+
     private Exchange() {}
 
     /** Reads the only response and the status after it. */
-    static <A> A answer(Http2Stream stream, Deadline deadline, int largest, ResponseReader<A> reader) {
+    static <A> A answer(Http2Stream stream, Deadline deadline, int largest, Reader<A> reader) {
         Http2Stream.Body body = stream.nextBody(deadline, largest);
         if (body != null) {
             try {
@@ -49,8 +53,8 @@ final class Exchange {
     }
 
     /** Parses a large message while it arrives, so that its bytes are not held beside the result. */
-    static <A> ResponseReader<A> reader(Parser<A> parser) {
-        return new ResponseReader<>() {
+    static <A> Reader<A> reader(Parser<A> parser) {
+        return new Reader<>() {
             @Override
             public A read(InputStream message, int length) throws IOException {
                 if (length > BUFFERED_BYTES) {

@@ -12,7 +12,6 @@ import io.kvorum.api.etcdserverpb.RangeStreamResponse;
 import io.kvorum.api.etcdserverpb.RequestOp;
 import io.kvorum.api.etcdserverpb.TxnRequest;
 import io.kvorum.api.etcdserverpb.TxnResponse;
-import io.kvorum.client.Call.Repeat;
 import io.kvorum.client.error.EtcdException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -2,7 +2,6 @@ package io.kvorum.client;
 
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
-import io.kvorum.client.Call.Repeat;
 import io.kvorum.client.http2.Deadline;
 import java.io.IOException;
 import java.io.InputStream;
@@ -45,7 +44,12 @@ public final class MethodCalls {
 
     /** Like {@link #read}, but passes the response to a reader while it arrives, so that it need not fit in memory. */
     public <A> A readIncrementally(String method, MessageLite request, ResponseReader<A> reader) {
-        return calls.read(method, request, reader);
+        return calls.read(method, request, new Exchange.Reader<>() {
+            @Override
+            public A read(InputStream message, int length) throws IOException {
+                return reader.read(message, length);
+            }
+        });
     }
 
     /** Makes a call that may change state. It is retried only if it is known to have had no effect. */

@@ -38,27 +38,4 @@ record Settings(
     Duration attemptTimeout() {
         return connectTimeout.isZero() ? Duration.ofMinutes(2) : connectTimeout;
     }
-
-    Settings withPersistence(boolean untilTimeout) {
-        return new Settings(
-                endpoints,
-                timeout,
-                connectTimeout,
-                pingInterval,
-                pingTimeout,
-                tls,
-                proxyVariables,
-                user,
-                password,
-                token,
-                balanced,
-                untilTimeout,
-                requestIds,
-                largestAnswer,
-                asyncBuffer,
-                slowThreshold,
-                renewalClock,
-                hooks,
-                warnings);
-    }
 }

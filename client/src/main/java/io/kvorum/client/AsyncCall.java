@@ -158,7 +158,7 @@ final class AsyncCall<A> {
     }
 
     private @Nullable A receive(ResponseWait sent) {
-        sent.stream.onReadable(this::wake);
+        sent.stream.onChange(this::wake);
         Http2Stream stream = responding == null ? sent.poll() : responding;
         responding = stream;
         if (stream == null || !(stream.pollToEnd(calls.largestAnswer()) || call.deadline.passed())) {

@@ -40,7 +40,7 @@ final class ResponseWait {
         Http2Stream responding = null;
         while (responding == null) {
             boolean alone = late == null || late.isEmpty();
-            responding = stream.awaitResponse(alone ? nextCheck : nextCheck.orIn(POLL_INTERVAL)) ? stream : poll();
+            responding = stream.awaitReadable(alone ? nextCheck : nextCheck.orIn(POLL_INTERVAL)) ? stream : poll();
         }
         return responding;
     }

@@ -88,7 +88,7 @@ final class WatchDelivery {
     private void reconnect() {
         Throwable failure = null;
         try {
-            group.connect(Deadline.NEVER).stream().onReadable(this::signal);
+            group.connect(Deadline.NEVER).stream().onChange(this::signal);
         } catch (Throwable thrown) {
             failure = thrown;
         }

@@ -97,7 +97,9 @@ public final class Watcher implements AutoCloseable {
 
     /** Passes the responses to the application, on the callback threads. */
     void deliver(Consumer<? super WatchResponse> changes, Consumer<? super Throwable> end) {
-        group.open().stream().onReadable(new WatchDelivery(calls, this, group, changes, end)::signal);
+        WatchDelivery delivery = new WatchDelivery(calls, this, group, changes, end);
+        group.open().stream().onChange(delivery::signal);
+        delivery.signal();
     }
 
     boolean isClosed() {

@@ -6,8 +6,8 @@ import io.kvorum.api.error.StatusCode;
 import io.kvorum.client.error.EtcdException;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /** The time at which a call stops waiting. Immutable. */
@@ -58,19 +58,20 @@ public final class Deadline {
         return never ? "" : millis < 100_000_000 ? millis + "m" : Math.min(millis / 1000 + 1, 99_999_999) + "S";
     }
 
-    /** Waits on a condition whose lock the caller holds. May wake up spuriously, so callers must check again. */
-    @SuppressWarnings("WaitNotInLoop")
-    void await(Condition change) {
-        long left = left();
-        if (left <= 0) {
+    /** Parks the thread at most until this deadline. May return early, so callers must check again. */
+    public void park() {
+        LockSupport.parkNanos(left());
+        if (Thread.interrupted()) {
+            throw interrupted(new InterruptedException());
+        }
+    }
+
+    /** Like {@link #park}, but throws if the deadline has already passed. Without one, keepalive pings detect a dead connection. */
+    void parkOrThrow() {
+        if (passed()) {
             throw exceeded(null);
         }
-        try {
-            // Without a deadline, keepalive pings end the wait if the connection is dead.
-            change.awaitNanos(left);
-        } catch (InterruptedException interrupted) {
-            throw interrupted(interrupted);
-        }
+        park();
     }
 
     /** Acquires, within the deadline, a lock that another call may hold for a long time. */

@@ -167,22 +167,14 @@ public final class Http2Connection implements AutoCloseable {
         } while (at < block.length);
     }
 
-    /** Sends data as fast as flow control allows. Returns early if the stream has ended. */
-    void send(Http2Stream stream, byte[] data, boolean last, Deadline deadline) {
-        int at = write(stream, data, 0, last);
-        while (at < data.length && streams.awaitWindow(stream, deadline)) {
-            at += write(stream, data, at, last);
-        }
-    }
-
     /**
      * Writes one DATA frame if the windows allow it, and flushes. The bytes are reserved under the output lock, so that no SETTINGS
      * acknowledgement is written between the reservation and the frame.
      *
-     * @return the bytes written
+     * @return the bytes written; -1 if the stream has ended
      */
-    private int write(Http2Stream stream, byte[] data, int from, boolean last) {
-        int count = 0;
+    int write(Http2Stream stream, byte[] data, int from, boolean last) {
+        int count = -1;
         try {
             out.begin();
             try {
@@ -227,6 +219,7 @@ public final class Http2Connection implements AutoCloseable {
         @Override
         public void data(int stream, byte[] payload, int from, int count, boolean endStream) throws IOException {
             Http2Stream receiver = streams.data(stream, payload, from, count, payload.length, endStream);
+            wake(receiver);
             if (receiver != null && count == 0) {
                 receiver.returnWindow(); // no caller reads padding
             }
@@ -240,7 +233,15 @@ public final class Http2Connection implements AutoCloseable {
 
         @Override
         public void headers(int stream, Map<String, String> headers, boolean endStream) throws IOException {
-            streams.headers(stream, headers, endStream);
+            Http2Stream receiver = streams.headers(stream, headers, endStream);
+            wake(endStream ? receiver : null);
+        }
+
+        /** Outside the table's lock, which the woken thread needs first. */
+        private void wake(@Nullable Http2Stream receiver) {
+            if (receiver != null) {
+                receiver.wake();
+            }
         }
 
         @Override

@@ -5,8 +5,10 @@ import io.kvorum.api.error.StatusCode;
 import io.kvorum.client.error.EtcdException;
 import java.io.InputStream;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
-import java.util.concurrent.locks.Condition;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,14 +29,15 @@ public final class Http2Stream implements AutoCloseable {
 
     private final Http2Connection connection;
     private final StreamTable streams;
-    private final Condition changed;
 
-    // Guarded by streams.lock
+    /** The threads that wait to read or to send. */
+    private final List<Thread> parked = new CopyOnWriteArrayList<>();
+
+    private volatile @Nullable Runnable listener;
+
+    // Guarded by streams
     /** The send window minus the connection's initial window, so that a change of that setting touches no stream. */
     long windowChange;
-
-    /** Signalled when the sender may be able to continue. */
-    final Condition writable;
 
     /** Whether the response was malformed or not gRPC; the server may still be sending it. */
     private boolean rejected;
@@ -60,7 +63,6 @@ public final class Http2Stream implements AutoCloseable {
     private Map<String, String> lastHeaders = Map.of();
     private boolean ended;
     private @Nullable EtcdException failure;
-    private @Nullable Runnable listener;
 
     // Used only by the thread that calls next(): the part of the current message that has arrived
     private byte[] message = new byte[PREFIX];
@@ -72,8 +74,6 @@ public final class Http2Stream implements AutoCloseable {
         this.callDeadline = callDeadline;
         this.connection = connection;
         this.streams = streams;
-        this.changed = streams.lock.newCondition();
-        this.writable = streams.lock.newCondition();
     }
 
     /** The caller must hold the table's lock. */
@@ -113,7 +113,6 @@ public final class Http2Stream implements AutoCloseable {
         end += count;
         contentBytes += count;
         taken += whole - count;
-        signalReadable();
         return true;
     }
 
@@ -154,31 +153,20 @@ public final class Http2Stream implements AutoCloseable {
         }
     }
 
-    private void signalReadable() {
-        changed.signalAll();
-        if (listener != null) {
-            listener.run();
+    /** Tells the stream's users that data has arrived, the call has ended, or a send can continue. */
+    void wake() {
+        for (Thread thread : parked) {
+            LockSupport.unpark(thread);
+        }
+        Runnable present = listener;
+        if (present != null) {
+            present.run();
         }
     }
 
-    /** Sets the listener for new data and for the end, unless there is one. It runs under the connection's lock, and must not block. */
-    public void onReadable(Runnable first) {
-        streams.lock.lock();
-        try {
-            if (listener == null) {
-                listener = first;
-                if (isReadable()) {
-                    first.run();
-                }
-            }
-        } finally {
-            streams.lock.unlock();
-        }
-    }
-
-    private void signalEnd() {
-        signalReadable();
-        writable.signalAll();
+    /** Replaces the listener for later {@linkplain #wake changes}. It may run under the connection's lock, and must not block. */
+    public void onChange(Runnable next) {
+        listener = next;
     }
 
     /** Records that the server has ended the stream. The caller must hold the table's lock. */
@@ -188,7 +176,6 @@ public final class Http2Stream implements AutoCloseable {
             rejectAsMalformed("its length differs from its content-length");
         }
         ended = true;
-        signalEnd();
     }
 
     /** The caller must hold the table's lock. */
@@ -202,16 +189,42 @@ public final class Http2Stream implements AutoCloseable {
     void fail(EtcdException reason) {
         if (!isFinished()) {
             failure = reason;
-            signalEnd();
+            wake();
         }
+    }
+
+    /** Adds gRPC's prefix to a message. */
+    public static byte[] framed(byte[] content) {
+        byte[] framed = new byte[PREFIX + content.length];
+        System.arraycopy(Frames.bytes(content.length), 0, framed, 1, 4);
+        System.arraycopy(content, 0, framed, PREFIX, content.length);
+        return framed;
+    }
+
+    /** Sends as much of a {@link #framed} message as flow control allows. Returns where to resume: at its end if the call has ended. */
+    public int trySend(byte[] framed, int from, boolean lastOne) {
+        int at = from;
+        for (int count = 1; count > 0 && at < framed.length; ) {
+            count = connection.write(this, framed, at, lastOne);
+            at = count < 0 ? framed.length : at + count;
+        }
+        return at;
     }
 
     /** Sends a message. Blocks while the flow-control window is exhausted. */
     public void send(byte[] content, boolean lastOne, Deadline deadline) {
-        byte[] framed = new byte[PREFIX + content.length];
-        System.arraycopy(Frames.bytes(content.length), 0, framed, 1, 4);
-        System.arraycopy(content, 0, framed, PREFIX, content.length);
-        connection.send(this, framed, lastOne, deadline);
+        byte[] framed = framed(content);
+        parked.add(Thread.currentThread());
+        try {
+            for (int at = trySend(framed, 0, lastOne); at < framed.length; at = trySend(framed, at, lastOne)) {
+                deadline.parkOrThrow();
+            }
+        } catch (EtcdException abandoned) {
+            streams.stopWaiting(this);
+            throw abandoned;
+        } finally {
+            parked.remove(Thread.currentThread());
+        }
     }
 
     /**
@@ -320,33 +333,43 @@ public final class Http2Stream implements AutoCloseable {
         }
     }
 
-    /** Waits until response data has arrived or the call has ended; false if the deadline passes first. */
-    public boolean awaitResponse(Deadline deadline) {
-        streams.lock.lock();
-        try {
-            while (start == end && !isFinished() && !deadline.passed()) {
-                changed.awaitNanos(deadline.left());
+    /** Waits until {@link #isReadable}. */
+    void awaitResponse(Deadline deadline) {
+        if (!isReadable()) {
+            parked.add(Thread.currentThread());
+            try {
+                while (!isReadable()) {
+                    deadline.parkOrThrow();
+                }
+            } finally {
+                parked.remove(Thread.currentThread());
             }
-            return start != end || isFinished();
-        } catch (InterruptedException interrupted) {
-            throw Deadline.interrupted(interrupted);
-        } finally {
-            streams.lock.unlock();
         }
+    }
+
+    /** Waits until {@link #isReadable}; false if the deadline passes first. */
+    public boolean awaitReadable(Deadline deadline) {
+        try {
+            awaitResponse(deadline);
+        } catch (EtcdException failure) {
+            if (failure.status() != StatusCode.DEADLINE_EXCEEDED) {
+                throw failure;
+            }
+        }
+        return isReadable();
     }
 
     /** Whether response data is waiting to be read, or the call has ended. */
     public boolean isReadable() {
-        return awaitResponse(Deadline.PASSED);
+        synchronized (streams) {
+            return start != end || isFinished();
+        }
     }
 
     /** Whether response data is waiting to be read. */
     public boolean hasData() {
-        streams.lock.lock();
-        try {
+        synchronized (streams) {
             return start != end;
-        } finally {
-            streams.lock.unlock();
         }
     }
 
@@ -379,11 +402,8 @@ public final class Http2Stream implements AutoCloseable {
     private int take(byte[] target, int from, int most, Deadline deadline) {
         int count;
         boolean windowDue;
-        streams.lock.lock();
-        try {
-            while (start == end && !isFinished()) {
-                deadline.await(changed);
-            }
+        awaitResponse(deadline);
+        synchronized (streams) {
             if (start == end) {
                 return -1;
             }
@@ -392,8 +412,6 @@ public final class Http2Stream implements AutoCloseable {
             start += count;
             taken += count;
             windowDue = taken > WINDOW / 2;
-        } finally {
-            streams.lock.unlock();
         }
         if (windowDue) {
             returnWindow();
@@ -404,40 +422,31 @@ public final class Http2Stream implements AutoCloseable {
     /** Lets the server send more, once half of the window has been consumed. */
     void returnWindow() {
         int increment;
-        streams.lock.lock();
-        try {
+        synchronized (streams) {
             if (taken <= WINDOW / 2 || isFinished()) {
                 return;
             }
             increment = taken;
             unread -= taken;
             taken = 0;
-        } finally {
-            streams.lock.unlock();
         }
         connection.returnWindow(this, increment);
     }
 
     private void throwError() {
-        streams.lock.lock();
-        try {
+        synchronized (streams) {
             if (failure != null) {
                 // A new exception, so that the stack trace shows the caller.
                 throw new EtcdException(failure.status(), failure.text(), failure.retry(), failure);
             }
             CallStatus.check(streams.name, lastHeaders);
-        } finally {
-            streams.lock.unlock();
         }
     }
 
     /** A header that came before the first message; null if there is none. */
     public @Nullable String header(String name) {
-        streams.lock.lock();
-        try {
+        synchronized (streams) {
             return initialHeaders == null ? null : initialHeaders.get(name);
-        } finally {
-            streams.lock.unlock();
         }
     }
 

@@ -7,24 +7,19 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.ReentrantLock;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The streams of a connection and their send windows. Thread-safe; only methods with a deadline block.
+ * The streams of a connection and their send windows. Thread-safe; its monitor also guards the streams.
  *
  * <p>Handling a frame touches only the streams that it ends or may unblock, so its cost does not grow with the number of open calls.
  */
 final class StreamTable {
-    /** Also guards the streams. */
-    final ReentrantLock lock = new ReentrantLock();
-
     /** The server's name, for messages. */
     final String name;
 
     private final ChannelSocket wire;
-    private final Condition slotFreed = lock.newCondition();
     private final NavigableMap<Integer, Http2Stream> streams = new TreeMap<>();
 
     /** Senders that wait for their stream's window. */
@@ -57,46 +52,22 @@ final class StreamTable {
     }
 
     /** Creates a stream; null if the connection has no room, or the socket is congested. */
-    @Nullable
-    Http2Stream register(Http2Connection connection, Deadline deadline) {
-        lock.lock();
-        try {
-            if (draining || isFull()) {
-                return null;
-            }
-            lastId += 2;
-            if (lastId == Integer.MAX_VALUE) {
-                stopAccepting();
-            }
-            Http2Stream stream = new Http2Stream(lastId, deadline, connection, this);
-            streams.put(lastId, stream);
-            return stream;
-        } finally {
-            lock.unlock();
+    synchronized @Nullable Http2Stream register(Http2Connection connection, Deadline deadline) {
+        if (draining || isFull()) {
+            return null;
         }
-    }
-
-    /** Waits until {@link #register} may succeed; false if the connection has no room. */
-    boolean awaitPlace(Deadline deadline) {
-        lock.lock();
-        try {
-            while (isFull() && hasRoom()) {
-                deadline.await(slotFreed);
-            }
-            return hasRoom();
-        } finally {
-            lock.unlock();
+        lastId += 2;
+        if (lastId == Integer.MAX_VALUE) {
+            stopAccepting();
         }
+        Http2Stream stream = new Http2Stream(lastId, deadline, connection, this);
+        streams.put(lastId, stream);
+        return stream;
     }
 
     /** A server that allows no streams at all is waited for, because a further connection would not help. */
-    boolean hasRoom() {
-        lock.lock();
-        try {
-            return !draining && streams.size() < Math.max(1, streamsMax);
-        } finally {
-            lock.unlock();
-        }
+    synchronized boolean hasRoom() {
+        return !draining && streams.size() < Math.max(1, streamsMax);
     }
 
     private boolean isFull() {
@@ -109,105 +80,95 @@ final class StreamTable {
     }
 
     /** Wakes the callers that wait for a congested socket. */
-    void drained() {
-        lock.lock();
-        try {
-            slotFreed.signalAll();
-            wakeNextSender();
-        } finally {
-            lock.unlock();
-        }
+    synchronized void drained() {
+        notifyAll();
+        wakeNextSender();
     }
 
     private long window(Http2Stream stream) {
         return initialWindow + stream.windowChange;
     }
 
-    /** Waits until the stream may send; false if it has ended. The caller must call {@link #claim} after true. */
-    boolean awaitWindow(Http2Stream stream, Deadline deadline) {
-        boolean ready = false;
-        lock.lock();
-        try {
-            while (!stream.isFinished() && Math.min(sharedWindow(), window(stream)) <= 0) {
-                wakeNextSender();
-                Set<Http2Stream> queue = window(stream) <= 0 ? waitingForStream : waitingForConnection;
-                queue.add(stream);
-                try {
-                    deadline.await(stream.writable);
-                } finally {
-                    queue.remove(stream);
-                }
-            }
-            ready = !stream.isFinished();
-            return ready;
-        } finally {
-            if (!ready) {
-                wakeNextSender();
-            }
-            lock.unlock();
-        }
-    }
-
     /** Senders are woken one at a time; each passes the turn on while some of the connection's window is left. */
     private void wakeNextSender() {
         if (sharedWindow() > 0 && !waitingForConnection.isEmpty()) {
-            waitingForConnection.iterator().next().writable.signalAll();
+            waitingForConnection.iterator().next().wake();
         }
     }
 
-    /** Reserves send window for at most one frame. Returns the reserved bytes: 0 if a window is exhausted or the stream has ended. */
-    int claim(Http2Stream stream, int wanted, boolean last) {
-        lock.lock();
-        try {
-            long allowed = stream.isFinished() ? 0 : Math.max(0, Math.min(sharedWindow(), window(stream)));
-            int count = (int) Math.min(Math.min(wanted, Frames.DEFAULT_FRAME), allowed);
+    /**
+     * Reserves send window for at most one frame. Returns the reserved bytes; -1 if the stream has ended; or 0 if a window is exhausted, and
+     * then wakes the stream later. A stream keeps its turn until its message is complete.
+     */
+    synchronized int claim(Http2Stream stream, int wanted, boolean last) {
+        long allowed = stream.isFinished() ? -1 : Math.max(0, Math.min(sharedWindow(), window(stream)));
+        int count = (int) Math.min(Math.min(wanted, Frames.DEFAULT_FRAME), allowed);
+        if (count > 0) {
             connectionWindow -= count;
             stream.windowChange -= count;
             stream.asked |= count == wanted;
             stream.requestsEnded |= last && count == wanted;
+        }
+        if (count < 0 || count == wanted) {
+            stopWaiting(stream);
+        } else if (count == 0 && window(stream) <= 0) {
+            stopWaiting(stream);
+            waitingForStream.add(stream);
+        } else if (count == 0) {
+            waitingForConnection.add(stream);
+        }
+        return count;
+    }
+
+    /** Passes the turn on to the next sender. */
+    synchronized void stopWaiting(Http2Stream stream) {
+        waitingForStream.remove(stream);
+        if (waitingForConnection.remove(stream)) {
             wakeNextSender();
-            return count;
-        } finally {
-            lock.unlock();
         }
     }
 
-    void settings(Map<Integer, Integer> values) {
-        lock.lock();
+    /** Waits until {@link #register} may succeed; false if the connection has no room. */
+    synchronized boolean awaitPlace(Deadline deadline) {
         try {
-            int limit = values.getOrDefault(Frames.MAX_CONCURRENT_STREAMS, streamsMax);
-            limit = limit < 0 ? Integer.MAX_VALUE : limit;
-            if (limit > streamsMax) {
-                slotFreed.signalAll();
-            }
-            streamsMax = limit;
-            int window = values.getOrDefault(Frames.INITIAL_WINDOW_SIZE, initialWindow);
-            if (window > initialWindow) {
-                for (Http2Stream stream : waitingForStream) {
-                    stream.writable.signalAll();
+            while (isFull() && hasRoom()) {
+                if (deadline.passed()) {
+                    throw Deadline.exceeded(null);
                 }
-                waitingForStream.clear();
+                TimeUnit.NANOSECONDS.timedWait(this, deadline.left());
             }
-            initialWindow = window;
-        } finally {
-            lock.unlock();
+        } catch (InterruptedException interrupted) {
+            throw Deadline.interrupted(interrupted);
         }
+        return hasRoom();
+    }
+
+    synchronized void settings(Map<Integer, Integer> values) {
+        int limit = values.getOrDefault(Frames.MAX_CONCURRENT_STREAMS, streamsMax);
+        limit = limit < 0 ? Integer.MAX_VALUE : limit;
+        if (limit > streamsMax) {
+            notifyAll();
+        }
+        streamsMax = limit;
+        int window = values.getOrDefault(Frames.INITIAL_WINDOW_SIZE, initialWindow);
+        if (window > initialWindow) {
+            for (Http2Stream stream : waitingForStream) {
+                stream.wake();
+            }
+            waitingForStream.clear();
+        }
+        initialWindow = window;
     }
 
     /** The streams are searched only if one may overflow. */
-    void checkInitialWindow(int window) throws ProtocolViolation {
-        lock.lock();
-        try {
-            announcedWindow = window;
-            if (window + windowChangeMax > Integer.MAX_VALUE) {
-                windowChangeMax = 0;
-                for (Http2Stream stream : streams.values()) {
-                    windowChangeMax = Math.max(windowChangeMax, stream.isFinished() ? 0 : stream.windowChange);
-                }
-                checkWindow(window + windowChangeMax);
+    synchronized void checkInitialWindow(int window) throws ProtocolViolation {
+        announcedWindow = window;
+        if (window + windowChangeMax > Integer.MAX_VALUE) {
+            windowChangeMax = 0;
+            for (Http2Stream stream : streams.values()) {
+                windowChangeMax = Math.max(windowChangeMax, stream.isFinished() ? 0 : stream.windowChange);
             }
-        } finally {
-            lock.unlock();
+            checkWindow(window + windowChangeMax);
         }
     }
 
@@ -228,88 +189,68 @@ final class StreamTable {
         return streams.get(id);
     }
 
-    void window(int id, int increment) throws ProtocolViolation {
-        lock.lock();
-        try {
-            Http2Stream stream = id == 0 ? null : find(id);
-            if (id == 0) {
-                checkWindow(connectionWindow + increment);
-                connectionWindow += increment;
-                wakeNextSender();
-            } else if (stream != null && !stream.isFinished()) {
-                checkWindow(announcedWindow + stream.windowChange + increment);
-                stream.windowChange += increment;
-                windowChangeMax = Math.max(windowChangeMax, stream.windowChange);
-                stream.writable.signalAll();
+    synchronized void window(int id, int increment) throws ProtocolViolation {
+        Http2Stream stream = id == 0 ? null : find(id);
+        if (id == 0) {
+            checkWindow(connectionWindow + increment);
+            connectionWindow += increment;
+            wakeNextSender();
+        } else if (stream != null && !stream.isFinished()) {
+            checkWindow(announcedWindow + stream.windowChange + increment);
+            stream.windowChange += increment;
+            windowChangeMax = Math.max(windowChangeMax, stream.windowChange);
+            if (waitingForStream.remove(stream)) {
+                stream.wake();
             }
-        } finally {
-            lock.unlock();
         }
     }
 
-    void headers(int id, Map<String, String> headers, boolean last) throws ProtocolViolation {
-        lock.lock();
-        try {
-            Http2Stream stream = find(id);
-            if (stream != null) {
-                stream.headers(headers, last);
-                if (last) {
-                    stream.end();
-                }
+    /** Returns the stream that has received the headers; null if the caller has closed it. */
+    synchronized @Nullable Http2Stream headers(int id, Map<String, String> headers, boolean last)
+            throws ProtocolViolation {
+        Http2Stream stream = find(id);
+        if (stream != null) {
+            stream.headers(headers, last);
+            if (last) {
+                stream.end();
             }
-        } finally {
-            lock.unlock();
         }
+        return stream;
     }
 
     /** Returns the stream that has received the data; null if the caller has closed it. */
-    @Nullable
-    Http2Stream data(int id, byte[] payload, int from, int count, int whole, boolean last) throws ProtocolViolation {
-        lock.lock();
-        try {
-            Http2Stream stream = find(id);
-            if (stream != null) {
-                if (!stream.data(payload, from, count, whole)) {
-                    throw new ProtocolViolation(
-                            ProtocolViolation.FLOW_CONTROL_ERROR, "the server exceeded the flow-control window");
-                }
-                if (last) {
-                    stream.end();
-                }
+    synchronized @Nullable Http2Stream data(int id, byte[] payload, int from, int count, int whole, boolean last)
+            throws ProtocolViolation {
+        Http2Stream stream = find(id);
+        if (stream != null) {
+            if (!stream.data(payload, from, count, whole)) {
+                throw new ProtocolViolation(
+                        ProtocolViolation.FLOW_CONTROL_ERROR, "the server exceeded the flow-control window");
             }
-            return stream;
-        } finally {
-            lock.unlock();
+            if (last) {
+                stream.end();
+            }
         }
+        return stream;
     }
 
     /** Whether more of the response is expected. */
-    boolean isReceiving(Http2Stream stream) {
-        lock.lock();
-        try {
-            return !stream.isFinished();
-        } finally {
-            lock.unlock();
-        }
+    synchronized boolean isReceiving(Http2Stream stream) {
+        return !stream.isFinished();
     }
 
-    void reset(int id, int reason) throws ProtocolViolation {
-        lock.lock();
-        try {
-            Http2Stream stream = find(id);
-            if (stream != null) {
-                stream.resetByServer = true;
-                if (reason == Frames.CANCEL && stream.callDeadline.passed()) {
-                    // Servers cancel a call at its deadline, and that frame can arrive before the waiting caller wakes
-                    // up.
-                    stream.fail(Deadline.exceeded(null));
-                } else {
-                    String text = name + " reset the stream with HTTP/2 error code " + reason;
-                    stream.fail(StatusCode.UNAVAILABLE, text, reason == Frames.REFUSED_STREAM, null);
-                }
+    synchronized void reset(int id, int reason) throws ProtocolViolation {
+        Http2Stream stream = find(id);
+        if (stream != null) {
+            stream.resetByServer = true;
+            if (reason == Frames.CANCEL && stream.callDeadline.passed()) {
+                // Servers cancel a call at its deadline, and that frame can arrive before the waiting caller wakes
+                // up.
+                stream.fail(Deadline.exceeded(null));
+            } else {
+                String text = name + " reset the stream with HTTP/2 error code " + reason;
+                stream.fail(StatusCode.UNAVAILABLE, text, reason == Frames.REFUSED_STREAM, null);
             }
-        } finally {
-            lock.unlock();
         }
     }
 
@@ -318,31 +259,21 @@ final class StreamTable {
      *
      * @return whether the table is empty
      */
-    boolean leave(int last, String reason) {
-        lock.lock();
-        try {
-            stopAccepting();
-            if (last < lastAccepted) {
-                for (Http2Stream stream :
-                        streams.subMap(last, false, lastAccepted, true).values()) {
-                    stream.fail(StatusCode.UNAVAILABLE, name + " is closing the connection" + reason, true, null);
-                }
-                lastAccepted = last;
+    synchronized boolean leave(int last, String reason) {
+        stopAccepting();
+        if (last < lastAccepted) {
+            for (Http2Stream stream :
+                    streams.subMap(last, false, lastAccepted, true).values()) {
+                stream.fail(StatusCode.UNAVAILABLE, name + " is closing the connection" + reason, true, null);
             }
-            return streams.isEmpty();
-        } finally {
-            lock.unlock();
+            lastAccepted = last;
         }
+        return streams.isEmpty();
     }
 
     /** Removes a stream that the caller no longer needs, unless it must be reset; false if it must. */
-    boolean removeIfClosed(Http2Stream stream) {
-        lock.lock();
-        try {
-            return !(streams.containsKey(stream.id) && stream.needsReset()) && !remove(stream);
-        } finally {
-            lock.unlock();
-        }
+    synchronized boolean removeIfClosed(Http2Stream stream) {
+        return !(streams.containsKey(stream.id) && stream.needsReset()) && !remove(stream);
     }
 
     /**
@@ -350,62 +281,38 @@ final class StreamTable {
      *
      * @return whether the stream must be reset, because the server still considers it open
      */
-    boolean remove(Http2Stream stream) {
-        lock.lock();
-        try {
-            boolean needsReset = streams.remove(stream.id) != null && stream.needsReset();
-            stream.fail(StatusCode.CANCELED, ErrorCode.CONTEXT_CANCELED.text(), false, null);
-            return needsReset;
-        } finally {
-            lock.unlock();
-        }
+    synchronized boolean remove(Http2Stream stream) {
+        boolean needsReset = streams.remove(stream.id) != null && stream.needsReset();
+        stopWaiting(stream);
+        stream.fail(StatusCode.CANCELED, ErrorCode.CONTEXT_CANCELED.text(), false, null);
+        return needsReset;
     }
 
     /** Whether the connection has no calls and accepts no new ones. */
-    boolean done() {
-        lock.lock();
-        try {
-            return draining && streams.isEmpty();
-        } finally {
-            lock.unlock();
-        }
+    synchronized boolean done() {
+        return draining && streams.isEmpty();
     }
 
     /** Whether no call is in progress. */
-    boolean idle() {
-        lock.lock();
-        try {
-            return streams.isEmpty();
-        } finally {
-            lock.unlock();
-        }
+    synchronized boolean idle() {
+        return streams.isEmpty();
     }
 
     /** Fails all calls and accepts no new ones. */
-    void failAll(String reason, @Nullable Throwable cause) {
-        lock.lock();
-        try {
-            stopAccepting();
-            for (Http2Stream stream : streams.values()) {
-                stream.fail(StatusCode.UNAVAILABLE, reason, false, cause);
-            }
-        } finally {
-            lock.unlock();
+    synchronized void failAll(String reason, @Nullable Throwable cause) {
+        stopAccepting();
+        for (Http2Stream stream : streams.values()) {
+            stream.fail(StatusCode.UNAVAILABLE, reason, false, cause);
         }
     }
 
     private void stopAccepting() {
         draining = true;
-        slotFreed.signalAll();
+        notifyAll();
     }
 
     /** Whether the connection accepts new calls. */
-    boolean usable() {
-        lock.lock();
-        try {
-            return !draining;
-        } finally {
-            lock.unlock();
-        }
+    synchronized boolean usable() {
+        return !draining;
     }
 }

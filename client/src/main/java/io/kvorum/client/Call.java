@@ -1,22 +1,39 @@
 package io.kvorum.client;
 
 import io.kvorum.api.error.Retry;
+import io.kvorum.api.error.StatusCode;
+import io.kvorum.client.Calls.OpenStream;
 import io.kvorum.client.ClientListener.EndedCall;
 import io.kvorum.client.Member.Traffic;
 import io.kvorum.client.error.EtcdException;
 import io.kvorum.client.http2.Deadline;
 import io.kvorum.client.http2.Http2Stream;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A call with one response: the steps of its attempts, and the decision to retry. {@link #run} takes the steps on the calling thread, and
- * {@link AsyncCall} takes them as events arrive. Not thread-safe.
+ * The life of a call, across all its attempts, as a state machine that never blocks. {@link #advance} takes the steps that are possible, and
+ * tells the call's {@link Waiter} what to wait for. A blocking call parks its thread in between, and {@link AsyncCall} holds none. Not
+ * thread-safe.
  */
 final class Call {
+    /** In the order of an attempt. One that fails is followed by {@link #BACKING_OFF}, unless the call ends. */
+    private enum State {
+        BACKING_OFF,
+        CHOOSING_MEMBER,
+        /** Gets a token, unless the client has one. */
+        LOGGING_IN,
+        /** Before a write that may have been applied is repeated, finds out whether the cluster remembers request ids. */
+        CHECKING_IDS,
+        /** Connects, sends the request and waits for the response. A streaming call only opens its stream. */
+        EXCHANGING,
+        ENDED
+    }
+
     final Deadline deadline;
 
     private final Calls calls;
@@ -24,10 +41,14 @@ final class Call {
     private final byte[] request;
     private final Repeat repeat;
     private final String requestId;
-    private final Attempts attempts;
     private final LateReads late = new LateReads();
     private final long startedAt = System.nanoTime();
+    private Waiter waiter = new Waiter();
+    private Attempts attempts;
+    private Traffic traffic = Traffic.CALLS;
     private Map<String, String> headers = Map.of();
+    private State state = State.BACKING_OFF;
+    private Deadline backoff = Deadline.PASSED;
     private int attemptCount;
     private int logins;
 
@@ -35,36 +56,39 @@ final class Call {
     private @Nullable EtcdException inDoubt;
 
     // The current attempt
+    private long since;
+    private @Nullable Choice<Member> choice;
     private @Nullable StreamSource source;
     private String token = "";
-    private @Nullable Http2Stream stream;
+    private @Nullable Exchange exchange;
 
+    /** @param request empty for a call that is only {@linkplain #open opened} */
     Call(Calls calls, String method, byte[] request, Repeat repeat, Deadline deadline) {
         this.calls = calls;
         this.method = method;
-        this.request = request;
+        this.request = Http2Stream.framed(request);
         this.repeat = repeat;
         this.deadline = deadline;
         requestId = repeat == Repeat.WITH_ID ? calls.requestId() : "";
         attempts = calls.attempts();
     }
 
-    /** Blocks until the call has ended. */
+    /** Blocks until the call has ended. The reader runs on this thread, while the response arrives. */
     <A> A run(Exchange.Reader<A> reader) {
         Throwable outcome = null;
         try {
-            start();
+            start(waiter);
             while (true) {
-                choose(System.nanoTime(), true);
-                try (Http2Stream responding = send().await()) {
-                    A response = Exchange.answer(responding, deadline, calls.largestAnswer(), reader);
-                    succeeded(responding);
-                    return response;
-                } catch (EtcdException failure) {
-                    long backoff = failed(failure);
-                    if (backoff > 0 && !calls.pause(backoff)) {
-                        throw lastFailure(failure);
+                try {
+                    Http2Stream responding = advance() ? exchange().poll() : null;
+                    if (responding != null) {
+                        A response = Exchange.answer(responding, deadline, calls.largestAnswer(), reader);
+                        succeeded();
+                        return response;
                     }
+                    waiter.due.park();
+                } catch (EtcdException failure) {
+                    failed(failure);
                 }
             }
         } catch (RuntimeException | Error failure) {
@@ -76,8 +100,162 @@ final class Call {
         }
     }
 
+    /** Blocks until a member has a stream for the call, which then belongs to the caller; see {@link Calls#open}. */
+    OpenStream open(Traffic kind, Map<String, String> own, Deadline callDeadline, Attempts earlier) {
+        traffic = kind;
+        attempts = earlier;
+        try {
+            start(waiter);
+            while (true) {
+                try {
+                    Http2Stream stream = advance() ? source().open(method, metadata(own), callDeadline) : null;
+                    if (stream != null) {
+                        return new OpenStream(stream, member(), token);
+                    }
+                    waiter.due.park();
+                } catch (EtcdException failure) {
+                    if (source != null) {
+                        member().warnIfUnreachable();
+                    }
+                    failed(failure);
+                }
+            }
+        } finally {
+            close();
+        }
+    }
+
+    /** Returns the response if it has arrived. Otherwise the waiter knows when to poll again. */
+    byte @Nullable [] poll() {
+        while (true) {
+            try {
+                byte[] response = advance() ? exchange().pollMessage(calls.largestAnswer()) : null;
+                if (response != null) {
+                    succeeded();
+                }
+                return response;
+            } catch (EtcdException failure) {
+                failed(failure);
+            }
+        }
+    }
+
+    /** Takes the steps up to {@link State#EXCHANGING}; false if one of them must wait. */
+    private boolean advance() {
+        while (state != State.EXCHANGING) {
+            if (calls.isClosed()) {
+                throw calls.closedFailure();
+            }
+            State next = switch (state) {
+                case BACKING_OFF -> backOff();
+                case CHOOSING_MEMBER -> choose();
+                case LOGGING_IN -> logIn();
+                case CHECKING_IDS -> checkIds();
+                case EXCHANGING, ENDED -> throw new IllegalStateException("the call is " + state);
+            };
+            if (next == state) {
+                return false;
+            }
+            state = next;
+        }
+        return true;
+    }
+
+    private State backOff() {
+        if (!backoff.passed()) {
+            waiter.waitFor(calls.members.closing, backoff);
+            return state;
+        }
+        since = System.nanoTime();
+        calls.members.start();
+        choice = attempts.members().size() == 1
+                ? null
+                : calls.members.choice().begin(traffic, since, deadline, attempts);
+        return State.CHOOSING_MEMBER;
+    }
+
+    private State choose() {
+        Member member = attempts.members().get(0);
+        if (choice != null) {
+            member = choice.poll();
+            if (member == null) {
+                waiter.waitFor(calls.members.changed, choice.due());
+                return state;
+            }
+            calls.members.choice().chosen(attempts.members().indexOf(member));
+        }
+        source = new StreamSource(member.poolToUse(traffic), waiter, since, deadline);
+        source.share = deadline.share(attempts.untriedBesides(member));
+        source.headers = headers;
+        source.guarded = !calls.namesMember();
+        attemptCount++;
+        token = "";
+        return State.LOGGING_IN;
+    }
+
+    private State logIn() {
+        String present = calls.login.token(source());
+        if (present == null) {
+            return state;
+        }
+        token = present;
+        return inDoubt == null || calls.ids.remembered() ? State.EXCHANGING : State.CHECKING_IDS;
+    }
+
+    private State checkIds() {
+        if (exchange == null) {
+            byte[] read = Http2Stream.framed(RequestIds.smallestRead());
+            exchange = new Exchange(source(), "etcdserverpb.KV/Range", metadata(Map.of()), read, false, null);
+        }
+        if (exchange.poll() == null) {
+            return state;
+        }
+        try {
+            if (exchange.pollMessage(Integer.MAX_VALUE) == null) {
+                return state;
+            }
+        } catch (EtcdException refused) {
+            // An unavailable endpoint says nothing about the cluster.
+            if (refused.status() == StatusCode.UNAVAILABLE && !exchange.hasHeader(RequestIds.HEADER)) {
+                throw refused;
+            }
+        }
+        calls.ids.note(exchange);
+        endExchange();
+        if (!calls.ids.remembered()) {
+            throw Objects.requireNonNull(inDoubt);
+        }
+        return State.EXCHANGING;
+    }
+
+    private Exchange exchange() {
+        if (exchange == null) {
+            exchange = new Exchange(
+                    source(),
+                    method,
+                    metadata(Map.of()),
+                    request,
+                    repeat != Repeat.NEVER,
+                    repeat == Repeat.ALWAYS ? late : null);
+        }
+        return exchange;
+    }
+
+    private Map<String, String> metadata(Map<String, String> own) {
+        Map<String, String> metadata = new HashMap<>();
+        if (!token.isEmpty()) {
+            metadata.put("token", token);
+        }
+        if (!requestId.isEmpty()) {
+            metadata.put(RequestIds.HEADER, RequestIds.headerValue(requestId));
+        }
+        metadata.putAll(own);
+        return metadata;
+    }
+
     /** Must run on the application's thread, whose context the headers may come from. */
-    void start() {
+    void start(Waiter driver) {
+        waiter = driver;
         headers = calls.hooks().headers(method);
     }
 
@@ -91,56 +269,41 @@ final class Call {
         }
     }
 
-    /** Chooses the member for the attempt that began at this {@link System#nanoTime}; false if that would block and must not. */
-    boolean choose(long since, boolean mayBlock) {
-        StreamSource chosen = calls.source(Traffic.CALLS, since, deadline, attempts, headers, mayBlock);
-        source = chosen == null ? source : chosen;
-        return chosen != null;
+    private StreamSource source() {
+        return Objects.requireNonNull(source);
     }
 
-    Member member() {
-        return Objects.requireNonNull(source).member();
+    private Member member() {
+        return source().pool.member;
     }
 
-    /** Sends the request. Blocks while the member has no connection, the client has no token, or flow control holds the request back. */
-    ResponseWait send() {
-        StreamSource chosen = Objects.requireNonNull(source);
-        attemptCount++;
-        token = "";
-        token = calls.login().token(chosen, deadline);
-        Map<String, String> metadata = Calls.metadata(token, requestId);
-        if (inDoubt != null && !calls.ids().remembered(chosen, metadata, deadline)) {
-            throw inDoubt;
-        }
-        Http2Stream opened = chosen.open(method, metadata, deadline);
-        stream = opened;
-        opened.send(request, true, deadline);
-        return new ResponseWait(
-                chosen, opened, deadline, repeat != Repeat.NEVER, repeat == Repeat.ALWAYS ? late : null);
-    }
-
-    /** @param responding the stream whose response was read, which may be that of an earlier attempt */
-    void succeeded(Http2Stream responding) {
+    private void succeeded() {
         if (!requestId.isEmpty()) {
-            calls.ids().note(responding);
+            calls.ids.note(exchange());
         }
-        if (responding == stream) {
+        if (exchange().wasAnswered()) {
             member().served();
         }
-        calls.login().accepted();
+        calls.login.accepted();
     }
 
-    /**
-     * Ends the attempt, and returns the nanoseconds to back off before the next one.
-     *
-     * @throws EtcdException if the call must not be retried
-     */
-    long failed(EtcdException failure) {
-        closeStream();
+    /** Ends the attempt, and throws if the call must not be retried. */
+    private void failed(EtcdException failure) {
+        boolean between = state == State.BACKING_OFF || state == State.CHOOSING_MEMBER;
+        endAttempt();
         if (failure == inDoubt) {
             throw failure;
         }
-        if (calls.login().renewed(failure, token) && logins++ < Calls.LOGINS_MAX) {
+        if (between) {
+            throw lastFailure(failure); // closed or interrupted
+        }
+        long nanos = backoffAfter(state == State.EXCHANGING ? failure : failure.beforeWriting());
+        backoff = nanos == 0 ? Deadline.PASSED : Deadline.in(Duration.ofNanos(nanos));
+        state = State.BACKING_OFF;
+    }
+
+    private long backoffAfter(EtcdException failure) {
+        if (calls.login.renewed(failure, token) && logins++ < Calls.LOGINS_MAX) {
             return 0;
         }
         boolean unknown = failure.retry() == Retry.UNKNOWN_OUTCOME && repeat != Repeat.ALWAYS;
@@ -155,28 +318,37 @@ final class Call {
                     : new EtcdException(failure.status(), failure.text(), Retry.UNKNOWN_OUTCOME, inDoubt);
         }
         inDoubt = unknown ? failure : inDoubt;
-        long backoff = attempts.backoffAfter(member(), failure, deadline);
-        if (backoff < 0) {
+        long nanos = attempts.backoffAfter(member(), failure, deadline);
+        if (nanos < 0) {
             throw lastFailure(failure);
         }
-        return backoff;
+        return nanos;
     }
 
     /** The failure to report if no further attempt is made. */
-    EtcdException lastFailure(EtcdException last) {
+    private EtcdException lastFailure(EtcdException last) {
         return inDoubt != null ? inDoubt : calls.isClosed() ? calls.closedFailure() : attempts.failureToReport(last);
     }
 
-    private void closeStream() {
-        if (stream != null) {
-            late.closeUnlessLate(stream);
-            stream = null;
+    private void endExchange() {
+        if (exchange != null) {
+            exchange.close();
+            exchange = null;
+        }
+    }
+
+    private void endAttempt() {
+        endExchange();
+        if (source != null) {
+            calls.login.release(source);
         }
     }
 
     /** Cancels the attempts that are still running. */
     void close() {
-        closeStream();
+        state = State.ENDED;
+        waiter.waitFor(null, Deadline.NEVER);
+        endAttempt();
         late.close();
     }
 }

@@ -11,10 +11,8 @@ import io.kvorum.client.error.EtcdException;
 import io.kvorum.client.http2.Deadline;
 import io.kvorum.client.http2.Http2Stream;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -25,10 +23,11 @@ final class Calls {
     /** Limits the logins per call, so that tokens that expire as soon as they are issued cannot cause an endless loop. */
     static final int LOGINS_MAX = 3;
 
-    private final Members members;
+    final Members members;
+    final Login login;
+    final RequestIds ids;
+
     private final Settings settings;
-    private final Login login;
-    private final RequestIds ids;
 
     /** The options of this view, which are set only while it is created. Null for any member, no caller's request id, and all keys. */
     private @Nullable Member only;
@@ -48,7 +47,7 @@ final class Calls {
     Calls(Members members, Settings settings) {
         this.members = members;
         this.settings = settings;
-        login = new Login(settings);
+        login = new Login(settings, members.changed);
         ids = new RequestIds();
         persistent = settings.persistent();
     }
@@ -157,14 +156,15 @@ final class Calls {
     /** Starts {@link #read}, {@link #write} or {@link #change}. Blocks only while the client's buffer is full. */
     <A> CompletableFuture<A> async(String method, MessageLite request, Parser<A> parser, Repeat repeat) {
         boolean largeResponse = !(request instanceof PutRequest put) || put.getPrevKv();
-        return new AsyncCall<>(this, call(method, request, repeat, settings.timeout()), incoming(parser))
-                .start((long) request.getSerializedSize() + AsyncBuffer.OVERHEAD, largeResponse);
+        long bytes = (long) request.getSerializedSize() + AsyncBuffer.OVERHEAD;
+        Call call = call(method, request, repeat, settings.timeout());
+        return new AsyncCall<>(this, call, incoming(parser), bytes, largeResponse).start();
     }
 
     /** Starts {@link #await}. It takes no room in the buffer, because the calls that end its wait may need that room. */
     <A> CompletableFuture<A> awaitAsync(String method, MessageLite request, Parser<A> parser) {
-        return new AsyncCall<>(this, call(method, request, Repeat.NEVER, Duration.ZERO), incoming(parser))
-                .start(0, false);
+        return new AsyncCall<>(this, call(method, request, Repeat.NEVER, Duration.ZERO), incoming(parser), 0, false)
+                .start();
     }
 
     private Call call(String method, MessageLite request, Repeat repeat, Duration defaultTimeout) {
@@ -177,16 +177,8 @@ final class Calls {
         return id != null ? id : settings.requestIds() ? ids.next() : "";
     }
 
-    RequestIds ids() {
-        return ids;
-    }
-
     Hooks hooks() {
         return settings.hooks();
-    }
-
-    Login login() {
-        return login;
     }
 
     SharedObjects shared() {
@@ -211,36 +203,9 @@ final class Calls {
         return new Attempts(this, persistent);
     }
 
-    /** Null if no member is ready, and the choice must not block. */
-    @Nullable
-    StreamSource source(
-            Traffic traffic,
-            long since,
-            Deadline deadline,
-            Attempts attempts,
-            Map<String, String> headers,
-            boolean mayBlock) {
-        members.start();
-        Member member = only == null ? members.choice().choose(traffic, since, deadline, attempts, mayBlock) : only;
-        if (member == null) {
-            return null;
-        }
-        Deadline share = deadline.share(attempts.untriedBesides(member));
-        return new StreamSource(member, member.poolToUse(traffic), since, deadline, share, headers, only == null);
-    }
-
-    static Map<String, String> metadata(String token, String name) {
-        if (token.isEmpty() && name.isEmpty()) {
-            return Map.of();
-        }
-        Map<String, String> metadata = new HashMap<>();
-        if (!token.isEmpty()) {
-            metadata.put("token", token);
-        }
-        if (!name.isEmpty()) {
-            metadata.put(RequestIds.HEADER, RequestIds.headerValue(name));
-        }
-        return metadata;
+    /** Whether this view calls only one member. */
+    boolean namesMember() {
+        return only != null;
     }
 
     /**
@@ -279,27 +244,8 @@ final class Calls {
             Deadline connectDeadline,
             Deadline callDeadline,
             Attempts attempts) {
-        Deadline limit = connectDeadline.orIn(settings.timeout());
-        Map<String, String> own = hooks().headers(method);
-        while (true) {
-            StreamSource source =
-                    Objects.requireNonNull(source(traffic, System.nanoTime(), limit, attempts, own, true));
-            Member member = source.member();
-            try {
-                String token = login.token(source, limit);
-                Map<String, String> metadata = new HashMap<>(metadata(token, ""));
-                metadata.putAll(headers);
-                return new OpenStream(source.open(method, metadata, callDeadline), member, token);
-            } catch (EtcdException failure) {
-                if (isTransient(failure)) {
-                    member.failed(failure);
-                }
-                member.warnIfUnreachable();
-                if (!Remedy.isRetryable(failure, limit) || !attempts.retryAfter(member, failure, limit)) {
-                    throw isClosed() ? closedFailure() : attempts.failureToReport(failure);
-                }
-            }
-        }
+        return new Call(this, method, new byte[0], Repeat.ALWAYS, connectDeadline.orIn(settings.timeout()))
+                .open(traffic, headers, callDeadline, attempts);
     }
 
     /** Whether the stream failed because of its token. If so, the next call logs in again. */

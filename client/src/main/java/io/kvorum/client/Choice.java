@@ -9,13 +9,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The choice of a member for one attempt. It connects, probes and waits only through its two interfaces.
- *
- * @param candidates in order of preference
- * @param since the {@link System#nanoTime} at which the attempt began
+ * The choice of a member for one attempt. It never blocks: poll it again when a connection attempt or a probe has ended, or it is
+ * {@link #due}. Not thread-safe.
  */
-record Choice<C extends Choice.Candidate>(
-        Progress progress, List<C> candidates, Traffic traffic, long since, Deadline deadline) {
+final class Choice<C extends Choice.Candidate> {
     /** If no member is ready, those that have failed are probed at this interval. Also limits the wait for probes. */
     private static final Duration PROBE_INTERVAL = Duration.ofMillis(250);
 
@@ -33,85 +30,118 @@ record Choice<C extends Choice.Candidate>(
         boolean hasSettled(Traffic traffic, long since);
     }
 
-    /** The connection attempts and probes of all members; see {@link Members}. */
-    interface Progress {
-        long changes();
-
-        boolean awaitChange(long seen, Deadline deadline);
-
-        boolean isClosed();
-
-        Duration slowThreshold();
-
-        Duration connectLimit();
+    private enum Phase {
+        /** Connects to one more of the preferred members whenever the last one is slow. */
+        STAGGERING,
+        /** All members have failed; waits briefly for their probes. */
+        PROBING,
+        /** Waits for the connection attempts that are running, or for that of the least bad member. */
+        CONNECTING
     }
 
+    private final List<C> allowed;
+    private final Traffic traffic;
+    private final long since;
+    private final Deadline deadline;
+    private final Duration slowThreshold;
+    private final Duration connectLimit;
+    private final List<C> started = new ArrayList<>();
+    private List<C> candidates;
+    private Phase phase = Phase.STAGGERING;
+    private Deadline phaseEnd = Deadline.PASSED;
+    private Deadline due = Deadline.PASSED;
+
+    /**
+     * @param preferred in order of preference, like {@code allowed}, which includes them
+     * @param since the {@link System#nanoTime} at which the attempt began
+     */
+    Choice(
+            List<C> preferred,
+            List<C> allowed,
+            Traffic traffic,
+            long since,
+            Deadline deadline,
+            Duration slowThreshold,
+            Duration connectLimit) {
+        this.candidates = preferred;
+        this.allowed = allowed;
+        this.traffic = traffic;
+        this.since = since;
+        this.deadline = deadline;
+        this.slowThreshold = slowThreshold;
+        this.connectLimit = connectLimit;
+    }
+
+    Deadline due() {
+        return due;
+    }
+
+    /** Returns a member that is ready, one whose connection attempt has ended, or at last the least bad one; null to wait. */
     @Nullable
-    C ready() {
-        for (C member : candidates) {
-            if (member.state(traffic) == State.READY) {
-                return member;
-            }
-        }
-        return null;
-    }
-
-    /** A member that is ready, or else the first whose new connection attempt ends in time. */
-    @Nullable
-    C readySoon() {
-        C chosen = ready();
-        List<C> started = new ArrayList<>();
-        for (int i = 0; chosen == null && i < candidates.size(); i++) {
-            C candidate = candidates.get(i);
-            if (candidate.state(traffic) == State.UNCONNECTED) {
-                started.add(candidate);
-                candidate.connectSoon(traffic);
-                chosen = awaitConnection(started, progress.slowThreshold());
-            }
-        }
-        return chosen == null ? ready() : chosen;
-    }
-
-    /** Waits for the connection attempts that are running, or else connects to the least bad member. */
-    C awaitBest() {
-        probeFailed();
-        List<C> started = new ArrayList<>();
-        for (C candidate : candidates) {
-            if (candidate.state(traffic) == State.UNCONNECTED) {
-                started.add(candidate);
-            }
-        }
-        if (started.isEmpty()) {
-            started.add(leastBad());
-        }
-        for (C member : started) {
-            member.connectSoon(traffic);
-        }
-        C settled = awaitConnection(started, progress.connectLimit());
-        return settled == null ? started.get(0) : settled;
-    }
-
-    /** Returns a member that is ready, or one of these whose connection attempt has ended; null at the limit. */
-    private @Nullable C awaitConnection(List<C> started, Duration limit) {
-        Deadline end = deadline.orIn(limit);
+    C poll() {
         while (true) {
-            long seen = progress.changes();
-            C ready = ready();
-            if (ready != null) {
-                return ready;
+            for (C member : candidates) {
+                if (member.state(traffic) == State.READY) {
+                    return member;
+                }
             }
             for (C member : started) {
                 if (member.hasSettled(traffic, since)) {
                     return member;
                 }
             }
-            if (!progress.awaitChange(seen, end.orIn(PROBE_INTERVAL))) {
-                if (end.passed() || progress.isClosed()) {
-                    return null;
+            if (!phaseEnd.passed() && (phase != Phase.PROBING || isProbing())) {
+                if (due.passed()) {
+                    probeFailed();
+                    due = phaseEnd.orIn(PROBE_INTERVAL);
                 }
-                probeFailed();
+                return null;
+            }
+            if (phase == Phase.CONNECTING) {
+                return started.get(0);
+            }
+            if (phase == Phase.PROBING) {
+                connect(List.of(leastBad()), Phase.CONNECTING, connectLimit);
+            } else {
+                stagger();
+            }
+            due = phaseEnd.orIn(PROBE_INTERVAL);
+        }
+    }
+
+    private void stagger() {
+        List<C> next = unconnected();
+        if (!next.isEmpty()) {
+            connect(next.subList(0, 1), Phase.STAGGERING, slowThreshold);
+            return;
+        }
+        candidates = allowed;
+        started.clear();
+        probeFailed();
+        connect(unconnected(), Phase.CONNECTING, connectLimit);
+        if (started.isEmpty()) {
+            phase = Phase.PROBING;
+            phaseEnd = deadline.share(1).orIn(PROBE_INTERVAL);
+        }
+    }
+
+    private List<C> unconnected() {
+        List<C> found = new ArrayList<>();
+        for (C member : candidates) {
+            if (member.state(traffic) == State.UNCONNECTED && !started.contains(member)) {
+                found.add(member);
             }
         }
+        return found;
+    }
+
+    private void connect(List<C> members, Phase next, Duration limit) {
+        for (C member : members) {
+            started.add(member);
+            member.connectSoon(traffic);
+        }
+        phase = next;
+        phaseEnd = deadline.orIn(limit);
     }
 
     /** A member that has failed, perhaps only once, may be ready sooner than any other. */
@@ -123,13 +153,7 @@ record Choice<C extends Choice.Candidate>(
         }
     }
 
-    /** Waits briefly for the probes. */
     private C leastBad() {
-        Deadline end = deadline.share(1).orIn(PROBE_INTERVAL);
-        long seen;
-        do {
-            seen = progress.changes();
-        } while (ready() == null && isProbing() && progress.awaitChange(seen, end));
         C best = candidates.get(0);
         for (C member : candidates) {
             best = rank(member) < rank(best) ? member : best;

@@ -6,19 +6,14 @@ import io.kvorum.client.http2.Dial;
 import io.kvorum.client.http2.Endpoint;
 import io.kvorum.client.http2.Failures;
 import io.kvorum.client.http2.Http2Connection;
-import io.kvorum.client.http2.Http2Stream;
 import io.kvorum.client.http2.HttpProxy;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /** Connections to one member. Another one is opened in the background when all have as many streams as the server allows. Thread-safe. */
@@ -29,7 +24,8 @@ final class ConnectionPool {
     /** A younger connection is not replaced, so that an election does not cause a flood of handshakes. */
     private static final Duration REPLACEMENT_AGE = Duration.ofSeconds(1);
 
-    private final Member member;
+    final Member member;
+
     private final Endpoint endpoint;
     private final Settings settings;
     private final ClientTls tls;
@@ -47,6 +43,7 @@ final class ConnectionPool {
     private @Nullable String closeReason;
     private @Nullable Throwable lastFailure;
     private long lastFailureAt;
+    private long connectedAt;
 
     ConnectionPool(Member member, Settings settings, ClientTls tls) {
         this.member = member;
@@ -69,19 +66,19 @@ final class ConnectionPool {
         return lastFailure != null && lastFailureAt - since >= 0;
     }
 
-    /** Starts a connection attempt, unless one is running or a connection has room for a call. */
-    void connectSoon() {
-        var unused = attempt();
-    }
-
-    /** Null if no attempt is needed, or the pool is closed. */
-    private synchronized @Nullable Connector attempt() {
+    @Nullable
+    Http2Connection withRoom() {
         for (Http2Connection connection : connections) {
             if (connection.hasRoom()) {
-                return null;
+                return connection;
             }
         }
-        if (connector == null && closeReason == null) {
+        return null;
+    }
+
+    /** Starts a connection attempt, unless one is running or a connection has room for a call. Returns whether one is running. */
+    synchronized boolean connectSoon() {
+        if (connector == null && closeReason == null && withRoom() == null) {
             connector = new Connector(lastFailure == null ? 0 : RECONNECT_PAUSE);
             connector.start();
             for (Thread earlier : List.copyOf(connectors)) {
@@ -91,80 +88,37 @@ final class ConnectionPool {
             }
             connectors.add(connector);
         }
-        return connector;
-    }
-
-    /** @throws EtcdException if the member is unreachable; no request has been sent in that case */
-    Http2Stream open(
-            String method,
-            Map<String, String> metadata,
-            Deadline callDeadline,
-            Deadline connectDeadline,
-            long since,
-            boolean guarded) {
-        Http2Connection fresh = null;
-        while (true) {
-            for (Http2Connection connection : connections) {
-                if (!connection.hasRoom()) {
-                    continue;
-                }
-                if (guarded) {
-                    member.members.guard.check(member, connection.clusterId, member.members.inUse());
-                }
-                Http2Stream stream = connection.tryOpen(method, metadata, callDeadline);
-                if (stream != null) {
-                    return stream;
-                }
-            }
-            if (fresh != null && !fresh.usable()) {
-                throw EtcdException.unreached(endpoint.name() + " is closing the connection", null);
-            }
-            fresh = awaitConnection(connectDeadline, since);
-        }
+        return connector != null;
     }
 
     /**
-     * Returns a new connection, or null if one already has room.
+     * Like {@link #connectSoon}, for a call that has been waiting for a connection since {@code waitingSince}.
      *
-     * @throws EtcdException if the member is unreachable
+     * @throws EtcdException if the member is unreachable; no request has been sent in that case
      */
-    @Nullable
-    Http2Connection awaitConnection(Deadline deadline, long since) {
-        Connector attempt;
-        synchronized (this) {
-            if (closeReason != null) {
-                throw EtcdException.unreached(closeReason, null);
-            }
-            if (hasFailedSince(since)) {
-                throw unreached(Objects.requireNonNull(lastFailure));
-            }
-            attempt = attempt();
+    synchronized boolean connect(long since, long waitingSince, Deadline limit) {
+        if (closeReason != null) {
+            throw EtcdException.unreached(closeReason, null);
         }
-        try {
-            // The attempt has the same timeout, and knows the better reason. Only resolving the name can take longer.
-            return attempt == null
-                    ? null
-                    : attempt.result.get(
-                            deadline.orIn(settings.connectTimeout().multipliedBy(2))
-                                    .left(),
-                            TimeUnit.NANOSECONDS);
-        } catch (ExecutionException failed) {
-            throw unreached(Objects.requireNonNull(failed.getCause()));
-        } catch (TimeoutException late) {
+        if (hasFailedSince(since)) {
+            throw unreached(Objects.requireNonNull(lastFailure));
+        }
+        if (!connections.isEmpty() && connectedAt - waitingSince >= 0 && !isConnected()) {
+            throw EtcdException.unreached(endpoint.name() + " is closing the connection", null);
+        }
+        // The attempt has a shorter timeout, and knows the better reason. Only resolving the name can take longer.
+        if (limit.passed()) {
             throw unreached(new SocketTimeoutException());
-        } catch (InterruptedException interrupted) {
-            throw Deadline.interrupted(interrupted);
         }
+        return connectSoon();
     }
 
-    private synchronized EtcdException unreached(Throwable cause) {
-        return EtcdException.unreached(
-                closeReason == null ? endpoint.name() + ": " + Failures.reason(cause) : closeReason, cause);
+    private EtcdException unreached(Throwable cause) {
+        return EtcdException.unreached(endpoint.name() + ": " + Failures.reason(cause), cause);
     }
 
     /** Connects for all waiting calls, so that no caller's deadline or interrupt ends the attempt of another. */
     private final class Connector extends Thread {
-        private final CompletableFuture<Http2Connection> result = new CompletableFuture<>();
         private final long delay;
 
         Connector(long delay) {
@@ -193,11 +147,9 @@ final class ConnectionPool {
                 }
                 adopt(made);
                 member.connected(made);
-                result.complete(made);
             } catch (Throwable failure) {
                 connectFailed(failure);
                 member.connectFailed(failure);
-                result.completeExceptionally(failure);
                 if (made != null) {
                     Thread.interrupted();
                     made.close();
@@ -220,7 +172,9 @@ final class ConnectionPool {
                 connections.remove(earlier);
             }
         }
+        made.onUnblocked(member.members.changed);
         connections.add(made);
+        connectedAt = System.nanoTime();
         connector = null;
         lastFailure = null;
         if (closeReason != null) {
@@ -258,7 +212,6 @@ final class ConnectionPool {
             closeReason = reason;
             if (connector != null) {
                 connector.interrupt();
-                connector.result.completeExceptionally(new IOException(reason));
             }
         }
         for (Http2Connection connection : connections) {

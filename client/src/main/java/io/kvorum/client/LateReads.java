@@ -19,20 +19,15 @@ final class LateReads implements AutoCloseable {
         streams.add(stream);
     }
 
-    void closeUnlessLate(Http2Stream stream) {
-        if (!streams.contains(stream)) {
-            stream.close();
-        }
+    boolean contains(Http2Stream stream) {
+        return streams.contains(stream);
     }
 
-    boolean isEmpty() {
-        return streams.isEmpty();
-    }
-
-    /** Removes an attempt whose response has begun to arrive. The caller closes it. */
+    /** Removes an attempt whose response has begun to arrive, which the caller closes. Otherwise a response will wake the waiter. */
     @Nullable
-    Http2Stream takeResponding() {
+    Http2Stream takeResponding(Waiter waiter) {
         for (int i = 0; i < streams.size(); i++) {
+            streams.get(i).onChange(waiter);
             if (streams.get(i).hasData()) {
                 return streams.remove(i);
             }

@@ -6,23 +6,33 @@ import io.kvorum.api.error.StatusCode;
 import io.kvorum.api.etcdserverpb.AuthenticateRequest;
 import io.kvorum.api.etcdserverpb.AuthenticateResponse;
 import io.kvorum.client.error.EtcdException;
-import io.kvorum.client.http2.Deadline;
+import io.kvorum.client.http2.Http2Stream;
 import io.kvorum.host.FileText;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The client's token, which it gets on demand by logging in or from the application. Thread-safe. */
 final class Login {
     private final Settings settings;
-    private final ReentrantLock fetching = new ReentrantLock();
+    private final Waiter.Group changed;
 
-    /** Guarded by {@link #fetching}. */
+    /** The attempt that is getting a token for all. The following fields belong to it. */
+    private final AtomicReference<@Nullable StreamSource> owner = new AtomicReference<>();
+
     private final LateReads lateLogins = new LateReads();
+    private @Nullable Exchange exchange;
+
+    /** Outlives its owner, so that a supplier that hangs holds one thread only. */
+    private @Nullable CompletableFuture<String> secret;
 
     /** Without a password the client does not log in. etcd's Go client behaves the same way. */
     private final boolean logsIn;
@@ -32,58 +42,90 @@ final class Login {
 
     private volatile boolean accepted;
 
-    Login(Settings settings) {
+    /** @param changed the calls that wait for a token */
+    Login(Settings settings, Waiter.Group changed) {
+        this.changed = changed;
         this.settings = settings;
         logsIn = !settings.user().isEmpty() && settings.password().isSet();
         if (!logsIn && !settings.token().isSupplied()) {
-            token.set(configuredToken());
+            token.set(bare(settings.token().get()));
         }
     }
 
-    /** Returns the token, or an empty string for none. May call the member or the application's supplier. */
-    String token(StreamSource member, Deadline deadline) {
-        String present = token.get();
-        if (present != null) {
-            return present;
-        }
-        member.connect(); // other calls must not wait for this member behind the lock
-        deadline.lock(fetching);
-        try {
-            present = token.get();
-            if (present == null) {
-                present = logsIn ? logIn(member, deadline) : configuredToken();
-                token.set(present);
+    /** Returns the token, or an empty string for none; null while the attempt must wait. The attempt must call {@link #release} when it ends. */
+    @Nullable
+    String token(StreamSource attempt) {
+        if (owner.get() != attempt) {
+            String present = token.get();
+            if (present != null || attempt.connection() == null) {
+                return present; // other calls must not wait for a member without a connection
             }
-            return present;
-        } finally {
-            fetching.unlock();
+            if (!owner.compareAndSet(null, attempt)) {
+                attempt.waitFor(changed, attempt.deadline);
+                return null;
+            }
+            secret = secret == null || secret.isDone() ? null : secret;
+        }
+        String present = token.get();
+        present = present == null ? fetch(attempt) : present;
+        if (present != null) {
+            token.set(present);
+            release(attempt);
+        }
+        return present;
+    }
+
+    /** Cancels this attempt's login, if it has one, and lets another attempt take over. */
+    void release(StreamSource attempt) {
+        if (owner.get() == attempt) {
+            if (exchange != null) {
+                exchange.close();
+                exchange = null;
+            }
+            owner.set(null);
+            changed.run();
+        }
+    }
+
+    private @Nullable String fetch(StreamSource attempt) {
+        if (secret == null) {
+            secret = (logsIn ? settings.password() : settings.token()).fetch(attempt.waiter, changed);
+        }
+        if (!secret.isDone()) {
+            attempt.waitFor(changed, attempt.deadline);
+            return null;
+        }
+        try {
+            return logsIn ? logIn(attempt, secret.join()) : bare(secret.join());
+        } catch (CompletionException unavailable) {
+            throw (EtcdException) Objects.requireNonNull(unavailable.getCause());
         }
     }
 
     /** A token often comes from a file, as in {@code $(cat token)}, with the file's line ending or byte order mark. */
-    private String configuredToken() {
-        String given = settings.token().get();
+    private static String bare(String given) {
         String bare = FileText.withoutByteOrderMark(given).strip();
         return bare.isEmpty() ? given : bare; // a blank token must be rejected, not treated as no token
     }
 
-    private String logIn(StreamSource member, Deadline deadline) {
-        AuthenticateRequest request = AuthenticateRequest.newBuilder()
-                .setName(settings.user())
-                .setPassword(settings.password().get())
-                .build();
+    private @Nullable String logIn(StreamSource attempt, String password) {
+        if (exchange == null) {
+            AuthenticateRequest request = AuthenticateRequest.newBuilder()
+                    .setName(settings.user())
+                    .setPassword(password)
+                    .build();
+            byte[] framed = Http2Stream.framed(request.toByteArray());
+            exchange = new Exchange(attempt, "etcdserverpb.Auth/Authenticate", Map.of(), framed, true, lateLogins);
+        }
         try {
-            String received = member.exchange(
-                            "etcdserverpb.Auth/Authenticate",
-                            request.toByteArray(),
-                            deadline,
-                            lateLogins,
-                            AuthenticateResponse.parser())
-                    .getToken();
+            byte[] response = exchange.pollMessage(Integer.MAX_VALUE);
+            if (response == null) {
+                return null;
+            }
             lateLogins.close();
-            return received;
+            return Exchange.parsed(response, AuthenticateResponse.parser()).getToken();
         } catch (EtcdException refusal) {
-            if (!Remedy.isRetryable(refusal, deadline)) {
+            if (!Remedy.isRetryable(refusal, attempt.deadline)) {
                 lateLogins.close();
             }
             if (refusal.is(ErrorCode.AUTH_NOT_ENABLED)) {
@@ -168,6 +210,15 @@ final class Login {
 
         boolean isSet() {
             return isSupplied() || !constant.isEmpty();
+        }
+
+        CompletableFuture<String> fetch(Executor mayBlock, Runnable whenDone) {
+            if (supplier == null) {
+                return CompletableFuture.completedFuture(constant);
+            }
+            CompletableFuture<String> value = CompletableFuture.supplyAsync(this::get, mayBlock);
+            value.whenComplete((text, failure) -> whenDone.run());
+            return value;
         }
 
         /** @throws EtcdException with {@code UNAUTHENTICATED} if the supplier fails or returns nothing */

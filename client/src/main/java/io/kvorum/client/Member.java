@@ -103,7 +103,7 @@ final class Member implements Choice.Candidate {
             report(listener -> listener.connected(endpoint.name()));
             connection.onEnd(reason -> report(listener -> listener.disconnected(endpoint.name(), reason)));
         }
-        members.signal();
+        members.changed.run();
     }
 
     void connectFailed(Throwable failure) {
@@ -111,7 +111,7 @@ final class Member implements Choice.Candidate {
         if (settings.hooks().hasListener() && !members.isClosed()) {
             report(listener -> listener.connectFailed(endpoint.name(), Failures.reason(failure)));
         }
-        members.signal();
+        members.changed.run();
     }
 
     private void report(Consumer<ClientListener> event) {
@@ -142,10 +142,14 @@ final class Member implements Choice.Candidate {
     /** The health service needs no login, and a learner or a member without a leader rejects it like any other call. */
     private void runProbe(long probedAt) {
         Deadline deadline = Deadline.in(settings.attemptTimeout().multipliedBy(2));
-        try (Http2Stream stream = calls.open(
-                "grpc.health.v1.Health/Check", Map.of("hasleader", "true"), deadline, deadline, probedAt, false)) {
-            stream.send(new byte[0], true, deadline);
-            stream.next(deadline, settings.largestAnswer());
+        Waiter waiter = new Waiter();
+        StreamSource source = new StreamSource(calls, waiter, probedAt, deadline);
+        byte[] request = Http2Stream.framed(new byte[0]);
+        try (Exchange check = new Exchange(
+                source, "grpc.health.v1.Health/Check", Map.of("hasleader", "true"), request, false, null)) {
+            while (check.pollMessage(settings.largestAnswer()) == null) {
+                waiter.due.park();
+            }
             served();
         } catch (EtcdException failure) {
             Remedy remedy = Remedy.of(failure);
@@ -156,8 +160,9 @@ final class Member implements Choice.Candidate {
                 served(); // a proxy may not forward this service
             }
         } finally {
+            waiter.waitFor(null, Deadline.NEVER);
             health.endProbe();
-            members.signal();
+            members.changed.run();
         }
     }
 

@@ -6,7 +6,6 @@ import io.kvorum.client.http2.Deadline;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Chooses the member for each attempt. No attempt waits for a connection or goes to a doubtful member while another is ready. Thread-safe.
@@ -30,17 +29,9 @@ final class MemberChoice {
         return at(members.inUse(), next.get());
     }
 
-    /**
-     * Returns null if no member is ready, and the choice must not block.
-     *
-     * @param since the {@link System#nanoTime} at which the attempt began
-     */
-    @Nullable
-    Member choose(Traffic traffic, long since, Deadline deadline, Attempts attempts, boolean mayBlock) {
+    /** @param since the {@link System#nanoTime} at which the attempt began */
+    Choice<Member> begin(Traffic traffic, long since, Deadline deadline, Attempts attempts) {
         List<Member> all = attempts.members();
-        if (all.size() == 1) {
-            return all.get(0);
-        }
         boolean rotates = balanced && traffic == Traffic.CALLS;
         int start = rotates ? next.getAndIncrement() : next.get();
         List<Member> allowed = new ArrayList<>(all.size());
@@ -55,21 +46,19 @@ final class MemberChoice {
                 untried.add(member);
             }
         }
-        // A member can pass its probe and still fail this call, so the others come first.
-        Choice<Member> preferred = new Choice<>(members, untried, traffic, since, deadline);
-        Member chosen = mayBlock ? preferred.readySoon() : preferred.ready();
-        if (chosen == null && !mayBlock) {
-            return null;
-        }
-        if (chosen == null) {
-            chosen = new Choice<>(members, allowed, traffic, since, deadline).awaitBest();
-        } else if (rotates && at(all, start).state(traffic) == State.UNCONNECTED) {
+        if (rotates && at(all, start).state(traffic) == State.UNCONNECTED) {
             at(all, start).connectSoon(traffic);
         }
+        // A member can pass its probe and still fail this call, so the others come first.
+        return new Choice<>(
+                untried, allowed, traffic, since, deadline, members.slowThreshold(), members.connectLimit());
+    }
+
+    /** Without balancing, later calls stay at the member in this position. */
+    void chosen(int position) {
         if (!balanced) {
-            next.set(all.indexOf(chosen));
+            next.set(position);
         }
-        return chosen;
     }
 
     private static Member at(List<Member> all, int position) {

@@ -9,17 +9,19 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.ReentrantLock;
 
 /** The members of a cluster, and the client's threads. Thread-safe. */
-final class Members implements Choice.Progress {
+final class Members {
     private static final long KEEPALIVE_CHECK_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
     final SharedObjects shared = new SharedObjects();
 
+    /** Woken when a connection attempt, a probe, a login or a congestion ends, and when the client is closed. */
+    final Waiter.Group changed = new Waiter.Group();
+
+    final Waiter.Group closing = new Waiter.Group();
     final ClusterGuard guard;
 
     /** False while the client can only ever have one endpoint, so that it need not ask for cluster IDs. */
@@ -32,11 +34,7 @@ final class Members implements Choice.Progress {
     private final Settings settings;
     private final ClientTls tls;
     private final MemberChoice choice;
-    private final ReentrantLock lock = new ReentrantLock();
-    private final Condition ended = lock.newCondition();
-    private final Condition changed = lock.newCondition();
-    private final AtomicLong changes = new AtomicLong();
-    private volatile boolean closed;
+    private final CountDownLatch ended = new CountDownLatch(1);
     private volatile String closeReason = "";
 
     /** The client's threads, except the connections' reader threads. Finished ones are removed when another starts. */
@@ -74,25 +72,20 @@ final class Members implements Choice.Progress {
     }
 
     /** Returns the member with this address, and adds it if necessary, without using it yet. */
-    Member forEndpoint(Endpoint endpoint) {
-        lock.lock();
-        try {
-            for (Member member : all) {
-                Endpoint known = member.endpoint();
-                if (known.host().equalsIgnoreCase(endpoint.host())
-                        && known.port() == endpoint.port()
-                        && known.secure() == endpoint.secure()) {
-                    return member;
-                }
+    synchronized Member forEndpoint(Endpoint endpoint) {
+        for (Member member : all) {
+            Endpoint known = member.endpoint();
+            if (known.host().equalsIgnoreCase(endpoint.host())
+                    && known.port() == endpoint.port()
+                    && known.secure() == endpoint.secure()) {
+                return member;
             }
-            if (closed) {
-                throw closedFailure();
-            }
-            all.add(new Member(this, endpoint, settings, tls));
-            return all.get(all.size() - 1);
-        } finally {
-            lock.unlock();
         }
+        if (isClosed()) {
+            throw closedFailure();
+        }
+        all.add(new Member(this, endpoint, settings, tls));
+        return all.get(all.size() - 1);
     }
 
     /** @throws IllegalArgumentException if the endpoint is not one of the client's */
@@ -111,84 +104,41 @@ final class Members implements Choice.Progress {
     }
 
     /** How long a call waits for a connection attempt, whose name lookup has no timeout. */
-    @Override
-    public Duration connectLimit() {
+    Duration connectLimit() {
         return settings.attemptTimeout().multipliedBy(2);
     }
 
     /** If no member is ready, a connection to one more is started at this interval. */
-    @Override
-    public Duration slowThreshold() {
+    Duration slowThreshold() {
         return settings.slowThreshold();
-    }
-
-    /** A connection attempt or a probe has ended. */
-    void signal() {
-        lock.lock();
-        try {
-            changes.incrementAndGet();
-            changed.signalAll();
-        } finally {
-            lock.unlock();
-        }
-    }
-
-    /** Counts the calls of {@link #signal}. */
-    @Override
-    public long changes() {
-        return changes.get();
-    }
-
-    /** Waits until {@link #changes} differs from {@code seen}; false at the deadline, or if the client was closed. */
-    @Override
-    public boolean awaitChange(long seen, Deadline deadline) {
-        lock.lock();
-        try {
-            while (changes.get() == seen && !closed && !deadline.passed()) {
-                changed.awaitNanos(deadline.left());
-            }
-            return changes.get() != seen && !closed;
-        } catch (InterruptedException interrupted) {
-            throw Deadline.interrupted(interrupted);
-        } finally {
-            lock.unlock();
-        }
     }
 
     /** Starts the keepalive thread unless it is running. Call this before the first call. */
     void start() {
         if (!started) {
-            lock.lock();
-            try {
+            synchronized (this) {
                 if (!started) {
                     start("etcd-client", new KeepAliveTask());
                     started = true;
                 }
-            } finally {
-                lock.unlock();
             }
         }
     }
 
     /** Runs a task on a thread that {@link #join} waits for. The task must exit when {@link #pause} returns false or calls fail. */
-    void start(String name, Runnable task) {
-        lock.lock();
-        try {
-            if (closed) {
-                throw closedFailure();
-            }
-            for (int i = threads.size() - 1; i >= 0; i--) {
-                if (!threads.get(i).isAlive()) {
-                    threads.remove(i);
-                }
-            }
-            Thread thread = new Thread(task, name);
-            thread.setDaemon(true);
-            thread.start();
-            threads.add(thread);
-        } finally {
-            lock.unlock();
+    synchronized void start(String name, Runnable task) {
+        if (isClosed()) {
+            throw closedFailure();
         }
+        for (int i = threads.size() - 1; i >= 0; i--) {
+            if (!threads.get(i).isAlive()) {
+                threads.remove(i);
+            }
+        }
+        Thread thread = new Thread(task, name);
+        thread.setDaemon(true);
+        thread.start();
+        threads.add(thread);
     }
 
     private final class KeepAliveTask implements Runnable {
@@ -206,17 +156,10 @@ final class Members implements Choice.Progress {
 
     /** Waits; false if the client was closed. */
     boolean pause(long nanos) {
-        lock.lock();
         try {
-            long left = nanos;
-            while (left > 0 && !closed) {
-                left = ended.awaitNanos(left);
-            }
-            return !closed;
+            return !ended.await(nanos, TimeUnit.NANOSECONDS);
         } catch (InterruptedException interrupted) {
             throw Deadline.interrupted(interrupted);
-        } finally {
-            lock.unlock();
         }
     }
 
@@ -224,27 +167,23 @@ final class Members implements Choice.Progress {
         return EtcdException.unreached(closeReason, null);
     }
 
-    @Override
-    public boolean isClosed() {
-        return closed;
+    boolean isClosed() {
+        return ended.getCount() == 0;
     }
 
     /** Fails all current and future calls, and prevents new threads from starting. */
     void disconnect(String reason) {
-        lock.lock();
-        try {
-            closeReason = closed ? closeReason : reason;
-            closed = true;
-            ended.signalAll();
-            changed.signalAll();
-        } finally {
-            lock.unlock();
+        synchronized (this) {
+            closeReason = isClosed() ? closeReason : reason;
+            ended.countDown();
         }
         for (Member member : all) {
             for (ConnectionPool pool : member.pools()) {
                 pool.close(closeReason);
             }
         }
+        changed.run();
+        closing.run();
     }
 
     /** Waits for the client's threads after {@link #disconnect}: at most a second for each, as application code may block them. */

@@ -1,15 +1,10 @@
 package io.kvorum.client;
 
 import com.google.protobuf.ByteString;
-import io.kvorum.api.error.StatusCode;
 import io.kvorum.api.etcdserverpb.RangeRequest;
-import io.kvorum.client.error.EtcdException;
-import io.kvorum.client.http2.Deadline;
-import io.kvorum.client.http2.Http2Stream;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.util.HexFormat;
-import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -45,33 +40,20 @@ final class RequestIds {
                 : UUID.nameUUIDFromBytes(id.getBytes(StandardCharsets.US_ASCII)).toString();
     }
 
-    /** Records whether a response has echoed the id. */
-    void note(Http2Stream answered) {
-        if (!remembered && answered.header(HEADER) != null) {
+    /** Records whether a response has echoed the id. Kvorum does so even with an error. */
+    void note(Exchange answered) {
+        if (!remembered && answered.hasHeader(HEADER)) {
             remembered = true;
         }
     }
 
-    /** Whether this member's cluster supports request ids. Probes the member with a read if no response has shown it yet. */
-    boolean remembered(StreamSource member, Map<String, String> metadata, Deadline deadline) {
-        if (!remembered) {
-            try (Http2Stream stream = member.open("etcdserverpb.KV/Range", metadata, deadline)) {
-                stream.send(smallestRead(), true, deadline);
-                try {
-                    stream.next(deadline, Integer.MAX_VALUE);
-                } catch (EtcdException refused) {
-                    // Kvorum echoes the id even with an error. An unavailable endpoint says nothing about the cluster.
-                    if (refused.status() == StatusCode.UNAVAILABLE && stream.header(HEADER) == null) {
-                        throw refused;
-                    }
-                }
-                note(stream);
-            }
-        }
+    /** Whether a response has shown that the cluster supports request ids. */
+    boolean remembered() {
         return remembered;
     }
 
-    private static byte[] smallestRead() {
+    /** A request that finds out whether it does. */
+    static byte[] smallestRead() {
         return RangeRequest.newBuilder()
                 .setKey(ByteString.copyFrom(new byte[] {0}))
                 .setSerializable(true)

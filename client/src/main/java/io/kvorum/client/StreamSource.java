@@ -1,51 +1,81 @@
 package io.kvorum.client;
 
-import com.google.protobuf.Parser;
 import io.kvorum.client.http2.Deadline;
+import io.kvorum.client.http2.Http2Connection;
 import io.kvorum.client.http2.Http2Stream;
 import java.util.HashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
-/**
- * The connections that one attempt of a call uses, for the call itself and for its login.
- *
- * @param since the {@link System#nanoTime} at which the attempt began; a connection attempt that has failed since then is not repeated
- * @param connectDeadline the deadline for getting a connection
- * @param share this attempt's share of the call's time, if the other members got as much
- * @param headers the application's, for all streams of the attempt
- * @param guarded false if the application has named the member, which may then belong to any cluster
- */
-record StreamSource(
-        Member member,
-        ConnectionPool pool,
-        long since,
-        Deadline connectDeadline,
-        Deadline share,
-        Map<String, String> headers,
-        boolean guarded) {
-    void connect() {
-        var unused = pool.awaitConnection(connectDeadline, since);
+/** The connections that one attempt of a call uses, for the call itself and for its login. A null result means: wait, and try again. */
+final class StreamSource {
+    final ConnectionPool pool;
+    final Waiter waiter;
+    final Deadline deadline;
+
+    /** This attempt's share of the call's time, if the other members got as much. */
+    Deadline share;
+
+    /** The application's, for all streams of the attempt. */
+    Map<String, String> headers = Map.of();
+
+    /** False if the caller has named the member, which may then belong to any cluster. */
+    boolean guarded;
+
+    private final long since;
+    private @Nullable Deadline connectLimit;
+    private long connectingSince;
+
+    /** @param since the {@link System#nanoTime} at which the attempt began; a connection attempt that has failed since then is not repeated */
+    StreamSource(ConnectionPool pool, Waiter waiter, long since, Deadline deadline) {
+        this.pool = pool;
+        this.waiter = waiter;
+        this.since = since;
+        this.deadline = deadline;
+        share = deadline;
     }
 
+    @Nullable
+    Http2Connection connection() {
+        Members members = pool.member.members;
+        Http2Connection connection = pool.withRoom();
+        if (connection != null) {
+            connectLimit = null;
+            if (guarded) {
+                members.guard.check(pool.member, connection.clusterId, members.inUse());
+            }
+            return connection;
+        }
+        if (connectLimit == null) {
+            connectLimit = deadline.orIn(members.connectLimit());
+            connectingSince = System.nanoTime();
+        }
+        waiter.waitFor(
+                members.changed, pool.connect(since, connectingSince, connectLimit) ? connectLimit : Deadline.PASSED);
+        return null;
+    }
+
+    /** @param callDeadline the deadline that the member enforces */
+    @Nullable
     Http2Stream open(String method, Map<String, String> metadata, Deadline callDeadline) {
         Map<String, String> all = metadata;
         if (!headers.isEmpty()) {
             all = new HashMap<>(headers);
             all.putAll(metadata);
         }
-        return pool.open(method, all, callDeadline, connectDeadline, since, guarded);
+        Http2Connection connection = connection();
+        Http2Stream stream = connection == null ? null : connection.tryOpen(method, all, callDeadline);
+        if (connection != null && stream == null) {
+            waitFor(pool.member.members.changed, connection.isBlocked() ? deadline : Deadline.PASSED);
+        }
+        return stream;
     }
 
-    /** Makes a repeatable call that needs no token; see {@link ResponseWait}. */
-    <A> A exchange(String method, byte[] request, Deadline deadline, LateReads late, Parser<A> parser) {
-        Http2Stream stream = open(method, Map.of(), deadline);
-        try {
-            stream.send(request, true, deadline);
-            try (Http2Stream responding = new ResponseWait(this, stream, deadline, true, late).await()) {
-                return Exchange.answer(responding, deadline, Integer.MAX_VALUE, Exchange.reader(parser));
-            }
-        } finally {
-            late.closeUnlessLate(stream);
+    /** Waits before the request is complete, when a timeout leaves no doubt. */
+    void waitFor(Waiter.@Nullable Group event, Deadline until) {
+        if (deadline.passed()) {
+            throw Deadline.exceeded(null).beforeWriting();
         }
+        waiter.waitFor(event, until);
     }
 }

@@ -291,6 +291,7 @@ final class AsyncCallsTest {
     void aFullBufferHoldsBackFurtherCallsUntilOneEnds() throws Exception {
         first.on("Lock", DONE);
         EtcdClient client = build(TestClients.to(first.endpoint()).asyncBuffer(2 * AsyncBuffer.OVERHEAD));
+        client.get("connected"); // calls that wait for a connection may be overtaken
         CompletableFuture<?> one = client.kv().putAsync(PUT);
         CompletableFuture<?> two = client.kv().putAsync(PUT);
 
@@ -352,6 +353,7 @@ final class AsyncCallsTest {
     @Test
     void aDependentStageMayCloseTheClient() throws Exception {
         EtcdClient client = toFirst();
+        client.get("connected"); // calls that wait for a connection may be overtaken
         CompletableFuture<Void> closing = client.kv().putAsync(PUT).thenRun(client::close);
         CompletableFuture<?> other = client.kv().putAsync(PUT);
 

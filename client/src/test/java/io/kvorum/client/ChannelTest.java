@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.Semaphore;
 import javax.net.ServerSocketFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -166,10 +167,14 @@ final class ChannelTest {
         cancelled.get();
 
         FutureTask<Boolean> sent = blocked(() -> other.send(new byte[0], true, Deadline.NEVER));
-        FutureTask<Boolean> opened = blocked(() -> read(call("Echo")));
+        Semaphore unblocked = new Semaphore(0);
+        connection.onUnblocked(unblocked::release);
         resumed.complete(true);
         sent.get();
-        opened.get();
+        while (connection.isBlocked()) {
+            unblocked.acquire();
+        }
+        read(call("Echo"));
         read(other);
     }
 

@@ -6,23 +6,34 @@ import io.kvorum.client.EndpointHealth.State;
 import io.kvorum.client.Member.Traffic;
 import io.kvorum.client.http2.Deadline;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Queue;
 import org.junit.jupiter.api.Test;
 
-/** The choice of a member, without threads or sockets. A wait ends with the next scripted event, or else times out. */
+/** The choice of a member, without threads or sockets. */
 final class ChoiceTest {
     private static final Duration EXPIRED = Duration.ofNanos(-1);
 
-    private final Queue<Runnable> events = new ArrayDeque<>();
     private final List<String> started = new ArrayList<>();
     private final SimulatedMember a = new SimulatedMember("a");
     private final SimulatedMember b = new SimulatedMember("b");
     private final SimulatedMember c = new SimulatedMember("c");
-    private final Choice<SimulatedMember> choice =
-            new Choice<>(new Script(), List.of(a, b, c), Traffic.CALLS, 0, Deadline.NEVER);
+    private final Choice<SimulatedMember> patient = choice(TestClients.NEVER, TestClients.NEVER);
+
+    private Choice<SimulatedMember> choice(Duration slowThreshold, Duration connectLimit) {
+        List<SimulatedMember> all = List.of(a, b, c);
+        return new Choice<>(all, all, Traffic.CALLS, 0, Deadline.NEVER, slowThreshold, connectLimit);
+    }
+
+    /** Polls until the short wait for probes is over. */
+    private SimulatedMember chosenAtLast() {
+        Choice<SimulatedMember> choice = choice(EXPIRED, EXPIRED);
+        SimulatedMember chosen = choice.poll();
+        for (; chosen == null; chosen = choice.poll()) {
+            choice.due().park();
+        }
+        return chosen;
+    }
 
     @Test
     void aReadyMemberIsChosenWithoutStartingAnything() {
@@ -30,45 +41,46 @@ final class ChoiceTest {
         a.health.failed(0, Remedy.LEARNER);
         c.connected = true;
 
-        assertThat(choice.readySoon()).isSameAs(c);
+        assertThat(patient.poll()).isSameAs(c);
         assertThat(started).isEmpty();
     }
 
     @Test
     void oneConnectionIsEnoughIfItSucceedsInTime() {
-        events.add(() -> a.connected = true);
+        assertThat(patient.poll()).isNull();
+        a.connected = true;
 
-        assertThat(choice.readySoon()).isSameAs(a);
+        assertThat(patient.poll()).isSameAs(a);
         assertThat(started).containsExactly("connect a");
     }
 
     @Test
     void silentMembersArePassedOverInOrder() {
-        assertThat(choice.readySoon()).isNull();
-        assertThat(started).containsExactly("connect a", "connect b", "connect c");
+        Choice<SimulatedMember> choice = choice(EXPIRED, TestClients.NEVER);
+        assertThat(choice.poll()).isNull();
+        assertThat(started).startsWith("connect a", "connect b", "connect c");
 
-        events.add(() -> b.connected = true);
-        assertThat(choice.awaitBest()).isSameAs(b);
+        b.connected = true;
+        assertThat(choice.poll()).isSameAs(b);
     }
 
     @Test
     void aFailedConnectionIsChosenSoThatTheCallLearnsItsReason() {
-        events.add(() -> a.refused = true);
+        assertThat(patient.poll()).isNull();
+        a.refused = true;
 
-        assertThat(choice.readySoon()).isSameAs(a);
+        assertThat(patient.poll()).isSameAs(a);
     }
 
     @Test
     void allAreProbedIfAllHaveFailedAndTheFirstToRecoverIsChosen() {
         failAll();
-        events.add(() -> {
-            c.connected = true;
-            c.health.served();
-        });
-
-        assertThat(choice.readySoon()).isNull();
-        assertThat(choice.awaitBest()).isSameAs(c);
+        assertThat(patient.poll()).isNull();
         assertThat(started).startsWith("probe a", "probe b", "probe c");
+
+        c.connected = true;
+        c.health.served();
+        assertThat(patient.poll()).isSameAs(c);
     }
 
     @Test
@@ -76,15 +88,15 @@ final class ChoiceTest {
         failAll();
         b.health.failed(0, Remedy.OTHER_MEMBER);
 
-        assertThat(choice.awaitBest()).isSameAs(b);
+        assertThat(chosenAtLast()).isSameAs(b);
     }
 
     @Test
     void aMemberThatRefusesConnectionsIsBetterThanASilentOne() {
         failAll();
-        events.add(c.health::endProbe);
+        c.refused = true;
 
-        assertThat(choice.awaitBest()).isSameAs(c);
+        assertThat(chosenAtLast()).isSameAs(c);
     }
 
     private void failAll() {
@@ -108,7 +120,7 @@ final class ChoiceTest {
 
         @Override
         public boolean isProbing() {
-            return health.isProbing();
+            return health.isProbing() && !refused;
         }
 
         @Override
@@ -126,37 +138,6 @@ final class ChoiceTest {
         @Override
         public boolean hasSettled(Traffic traffic, long since) {
             return connected || refused;
-        }
-    }
-
-    private final class Script implements Choice.Progress {
-        @Override
-        public long changes() {
-            return 0;
-        }
-
-        @Override
-        public boolean awaitChange(long seen, Deadline deadline) {
-            if (events.isEmpty()) {
-                return false;
-            }
-            events.remove().run();
-            return true;
-        }
-
-        @Override
-        public boolean isClosed() {
-            return false;
-        }
-
-        @Override
-        public Duration slowThreshold() {
-            return EXPIRED;
-        }
-
-        @Override
-        public Duration connectLimit() {
-            return EXPIRED;
         }
     }
 }

@@ -6,7 +6,6 @@ import io.kvorum.api.error.StatusCode;
 import io.kvorum.client.error.EtcdException;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
@@ -72,17 +71,6 @@ public final class Deadline {
             throw exceeded(null);
         }
         park();
-    }
-
-    /** Acquires, within the deadline, a lock that another call may hold for a long time. */
-    public void lock(Lock busy) {
-        try {
-            if (!busy.tryLock(left(), TimeUnit.NANOSECONDS)) {
-                throw exceeded(null);
-            }
-        } catch (InterruptedException interrupted) {
-            throw interrupted(interrupted);
-        }
     }
 
     public static EtcdException exceeded(@Nullable Throwable cause) {

@@ -116,11 +116,11 @@ public final class Http2Connection implements AutoCloseable {
     /**
      * Starts a call unless its deadline has passed: a server would execute a request whose caller no longer waits.
      *
-     * @return null if the connection has no {@linkplain #hasRoom room}
+     * @return null if the connection has no {@linkplain #hasRoom room}, or {@linkplain #isBlocked is blocked}
      */
     public @Nullable Http2Stream tryOpen(String method, Map<String, String> metadata, Deadline deadline) {
         if (deadline.passed()) {
-            throw Deadline.exceeded(null);
+            throw Deadline.exceeded(null).beforeWriting();
         }
         HeaderBlock headers = HeaderBlock.ofCall(secure, authority, method);
         String timeout = deadline.header();
@@ -131,15 +131,8 @@ public final class Http2Connection implements AutoCloseable {
             headers.add(header.getKey(), header.getValue());
         }
         byte[] block = headers.toByteArray();
-        Http2Stream stream = begin(block, deadline);
-        while (stream == null && streams.awaitPlace(deadline)) {
-            stream = begin(block, deadline);
-        }
-        return stream;
-    }
-
-    /** Streams must be opened in the order of their ids, so the id is assigned and the headers are written under one lock. */
-    private @Nullable Http2Stream begin(byte[] block, Deadline deadline) {
+        // Streams must be opened in the order of their ids, so the id is assigned and the headers are written under one
+        // lock.
         Http2Stream stream = null;
         try {
             out.begin();
@@ -336,6 +329,16 @@ public final class Http2Connection implements AutoCloseable {
     /** Whether the connection accepts new calls, and has fewer than the server allows. */
     public boolean hasRoom() {
         return streams.hasRoom();
+    }
+
+    /** Whether new calls must wait, because the socket is congested or the server allows no streams. A further connection would not help. */
+    public boolean isBlocked() {
+        return streams.isBlocked();
+    }
+
+    /** The listener may run under the connection's lock, and must not block. */
+    public void onUnblocked(Runnable listener) {
+        streams.onUnblocked = listener;
     }
 
     /** Stops new calls if the connection has this age, and closes it after the last one. */

@@ -347,18 +347,6 @@ public final class Http2Stream implements AutoCloseable {
         }
     }
 
-    /** Waits until {@link #isReadable}; false if the deadline passes first. */
-    public boolean awaitReadable(Deadline deadline) {
-        try {
-            awaitResponse(deadline);
-        } catch (EtcdException failure) {
-            if (failure.status() != StatusCode.DEADLINE_EXCEEDED) {
-                throw failure;
-            }
-        }
-        return isReadable();
-    }
-
     /** Whether response data is waiting to be read, or the call has ended. */
     public boolean isReadable() {
         synchronized (streams) {

@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,6 +17,8 @@ import org.jspecify.annotations.Nullable;
 final class StreamTable {
     /** The server's name, for messages. */
     final String name;
+
+    volatile @Nullable Runnable onUnblocked;
 
     private final ChannelSocket wire;
     private final NavigableMap<Integer, Http2Stream> streams = new TreeMap<>();
@@ -53,7 +54,7 @@ final class StreamTable {
 
     /** Creates a stream; null if the connection has no room, or the socket is congested. */
     synchronized @Nullable Http2Stream register(Http2Connection connection, Deadline deadline) {
-        if (draining || isFull()) {
+        if (!hasRoom() || isBlocked()) {
             return null;
         }
         lastId += 2;
@@ -70,8 +71,15 @@ final class StreamTable {
         return !draining && streams.size() < Math.max(1, streamsMax);
     }
 
-    private boolean isFull() {
-        return streams.size() >= streamsMax || wire.isCongested();
+    synchronized boolean isBlocked() {
+        return !draining && (streamsMax == 0 || wire.isCongested());
+    }
+
+    private void signalUnblocked() {
+        Runnable listener = onUnblocked;
+        if (listener != null) {
+            listener.run();
+        }
     }
 
     /** A congested socket counts as an exhausted window, so that callers wait where a deadline or a cancellation reaches them. */
@@ -81,7 +89,7 @@ final class StreamTable {
 
     /** Wakes the callers that wait for a congested socket. */
     synchronized void drained() {
-        notifyAll();
+        signalUnblocked();
         wakeNextSender();
     }
 
@@ -128,26 +136,11 @@ final class StreamTable {
         }
     }
 
-    /** Waits until {@link #register} may succeed; false if the connection has no room. */
-    synchronized boolean awaitPlace(Deadline deadline) {
-        try {
-            while (isFull() && hasRoom()) {
-                if (deadline.passed()) {
-                    throw Deadline.exceeded(null);
-                }
-                TimeUnit.NANOSECONDS.timedWait(this, deadline.left());
-            }
-        } catch (InterruptedException interrupted) {
-            throw Deadline.interrupted(interrupted);
-        }
-        return hasRoom();
-    }
-
     synchronized void settings(Map<Integer, Integer> values) {
         int limit = values.getOrDefault(Frames.MAX_CONCURRENT_STREAMS, streamsMax);
         limit = limit < 0 ? Integer.MAX_VALUE : limit;
         if (limit > streamsMax) {
-            notifyAll();
+            signalUnblocked();
         }
         streamsMax = limit;
         int window = values.getOrDefault(Frames.INITIAL_WINDOW_SIZE, initialWindow);
@@ -308,7 +301,7 @@ final class StreamTable {
 
     private void stopAccepting() {
         draining = true;
-        notifyAll();
+        signalUnblocked();
     }
 
     /** Whether the connection accepts new calls. */

@@ -36,7 +36,7 @@ final class AsyncCall<A> extends Waiter {
         this.parser = parser;
         this.bytes = bytes;
         this.largeResponse = largeResponse;
-        scheduler = calls.shared().scheduler();
+        scheduler = calls.members.shared.scheduler();
         buffer = calls.asyncBuffer().atDepth(Stage.depthBelow(parent));
     }
 

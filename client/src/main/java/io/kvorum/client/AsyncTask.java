@@ -20,7 +20,7 @@ final class AsyncTask<T> extends CompletableFuture<T> {
         // Also covers orTimeout and any other completion from outside.
         call.whenComplete((result, failure) -> call.interrupt());
         try {
-            calls.start("etcd-client task", call::run);
+            calls.members.start("etcd-client task", call::run);
         } catch (EtcdException closed) {
             call.completeExceptionally(closed);
         }

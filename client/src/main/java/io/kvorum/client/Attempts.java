@@ -56,7 +56,7 @@ final class Attempts {
     /** Records a failure that is retryable, and returns whether to try again. Backs off at the end of a round. */
     boolean retryAfter(Member member, EtcdException failure, Deadline deadline) {
         long backoff = backoffAfter(member, failure, deadline);
-        return backoff == 0 || backoff > 0 && calls.pause(backoff);
+        return backoff == 0 || backoff > 0 && calls.members.pause(backoff);
     }
 
     /** Like {@link #retryAfter}, but returns the nanoseconds to back off, or -1 if no attempt follows. */

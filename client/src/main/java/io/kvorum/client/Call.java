@@ -168,9 +168,7 @@ final class Call {
         }
         since = System.nanoTime();
         calls.members.start();
-        choice = attempts.members().size() == 1
-                ? null
-                : calls.members.choice().begin(traffic, since, deadline, attempts);
+        choice = attempts.members().size() == 1 ? null : calls.members.choice.begin(traffic, since, deadline, attempts);
         return State.CHOOSING_MEMBER;
     }
 
@@ -182,12 +180,12 @@ final class Call {
                 waiter.waitFor(calls.members.changed, choice.due());
                 return state;
             }
-            calls.members.choice().chosen(attempts.members().indexOf(member));
+            calls.members.choice.chosen(attempts.members().indexOf(member));
         }
         source = new StreamSource(member.poolToUse(traffic), waiter, since, deadline);
         source.share = deadline.share(attempts.untriedBesides(member));
         source.headers = headers;
-        source.guarded = !calls.namesMember();
+        source.guarded = calls.only == null;
         attemptCount++;
         token = "";
         return State.LOGGING_IN;
@@ -256,16 +254,16 @@ final class Call {
     /** Must run on the application's thread, whose context the headers may come from. */
     void start(Waiter driver) {
         waiter = driver;
-        headers = calls.hooks().headers(method);
+        headers = calls.settings.hooks().headers(method);
     }
 
     /** Tells the listener that the call has ended. */
     void report(@Nullable Throwable failure) {
-        if (calls.hooks().hasListener()) {
+        if (calls.settings.hooks().hasListener()) {
             String endpoint = source == null ? "" : member().endpoint().name();
             Duration time = Duration.ofNanos(System.nanoTime() - startedAt);
             EndedCall ended = new EndedCall(method, endpoint, attemptCount, time, Optional.ofNullable(failure));
-            calls.hooks().notifyNow(listener -> listener.callEnded(ended));
+            calls.settings.hooks().notifyNow(listener -> listener.callEnded(ended));
         }
     }
 

@@ -5,8 +5,6 @@ import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
 import io.kvorum.api.etcdserverpb.PutRequest;
 import io.kvorum.client.Member.Traffic;
-import io.kvorum.client.background.RenewalClock;
-import io.kvorum.client.background.SharedObjects;
 import io.kvorum.client.error.EtcdException;
 import io.kvorum.client.http2.Deadline;
 import io.kvorum.client.http2.Http2Stream;
@@ -18,7 +16,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Makes calls, and retries them where that is safe. Immutable except for the state that all calls of a client share. Thread-safe. */
 final class Calls {
-    private static final Map<String, String> REQUIRE_LEADER = Map.of("hasleader", "true");
+    /** Makes a member end the call when it loses its leader. */
+    static final Map<String, String> REQUIRE_LEADER = Map.of("hasleader", "true");
 
     /** Limits the logins per call, so that tokens that expire as soon as they are issued cannot cause an endless loop. */
     static final int LOGINS_MAX = 3;
@@ -26,16 +25,15 @@ final class Calls {
     final Members members;
     final Login login;
     final RequestIds ids;
-
-    private final Settings settings;
+    final Settings settings;
 
     /** The options of this view, which are set only while it is created. Null for any member, no caller's request id, and all keys. */
-    private @Nullable Member only;
+    final @Nullable Member only;
 
     private @Nullable String id;
     private @Nullable Namespace namespace;
     private @Nullable Duration timeout;
-    private boolean persistent;
+    private final boolean persistent;
 
     /**
      * A streaming call, with what is needed to recover from its failure.
@@ -49,6 +47,7 @@ final class Calls {
         this.settings = settings;
         login = new Login(settings, members.changed);
         ids = new RequestIds();
+        only = null;
         persistent = settings.persistent();
     }
 
@@ -107,12 +106,6 @@ final class Calls {
     /** The parser of responses as the application must get them. */
     <A> Parser<A> incoming(Parser<A> parser) {
         return namespace == null ? parser : namespace.removing(parser);
-    }
-
-    /** Starts connecting, in the background, to the member that the next call will use. */
-    void connect() {
-        members.start();
-        members.choice().first().pool(Traffic.CALLS).connectSoon();
     }
 
     /** Makes a read-only call. */
@@ -177,21 +170,8 @@ final class Calls {
         return id != null ? id : settings.requestIds() ? ids.next() : "";
     }
 
-    Hooks hooks() {
-        return settings.hooks();
-    }
-
-    SharedObjects shared() {
-        return members.shared;
-    }
-
     AsyncBuffer asyncBuffer() {
-        return shared().get(AsyncBuffer.class, () -> new AsyncBuffer(settings.asyncBuffer(), 0));
-    }
-
-    /** Names the members that a call can use. */
-    String scope() {
-        return only == null ? "any member" : only.endpoint().name();
+        return members.shared.get(AsyncBuffer.class, () -> new AsyncBuffer(settings.asyncBuffer(), 0));
     }
 
     /** The members that a call can use now. */
@@ -203,59 +183,33 @@ final class Calls {
         return new Attempts(this, persistent);
     }
 
-    /** Whether this view calls only one member. */
-    boolean namesMember() {
-        return only != null;
-    }
-
     /**
      * Starts a streaming call on the first reachable member.
      *
-     * @param requireLeader whether the member ends the call when it loses its leader
-     * @param connectDeadline the deadline for finding a member; the client's default timeout also applies
-     * @param callDeadline the deadline of the whole call, which the member enforces
+     * @param connectLimit the deadline for finding a member; the client's default timeout also applies
+     * @param limit the deadline of the whole call, which the member enforces
      * @param attempts includes earlier streams that failed before their first response
      */
     OpenStream open(
-            String method, boolean requireLeader, Deadline connectDeadline, Deadline callDeadline, Attempts attempts) {
-        return open(method, requireLeader ? REQUIRE_LEADER : Map.of(), connectDeadline, callDeadline, attempts);
-    }
-
-    /** The same with any metadata. */
-    OpenStream open(
-            String method,
-            Map<String, String> headers,
-            Deadline connectDeadline,
-            Deadline callDeadline,
-            Attempts attempts) {
-        return open(Traffic.CALLS, method, headers, connectDeadline, callDeadline, attempts);
+            String method, Map<String, String> headers, Deadline connectLimit, Deadline limit, Attempts attempts) {
+        return new Call(this, method, new byte[0], Repeat.ALWAYS, connectLimit.orIn(settings.timeout()))
+                .open(Traffic.CALLS, headers, limit, attempts);
     }
 
     /** Starts a stream of lease renewals. */
-    OpenStream openRenewals(Deadline deadline) {
-        return open(
-                Traffic.RENEWALS, "etcdserverpb.Lease/LeaseKeepAlive", REQUIRE_LEADER, deadline, deadline, attempts());
-    }
-
-    private OpenStream open(
-            Traffic traffic,
-            String method,
-            Map<String, String> headers,
-            Deadline connectDeadline,
-            Deadline callDeadline,
-            Attempts attempts) {
-        return new Call(this, method, new byte[0], Repeat.ALWAYS, connectDeadline.orIn(settings.timeout()))
-                .open(traffic, headers, callDeadline, attempts);
+    OpenStream openRenewals(Deadline limit) {
+        return new Call(
+                        this,
+                        "etcdserverpb.Lease/LeaseKeepAlive",
+                        new byte[0],
+                        Repeat.ALWAYS,
+                        limit.orIn(settings.timeout()))
+                .open(Traffic.RENEWALS, REQUIRE_LEADER, limit, attempts());
     }
 
     /** Whether the stream failed because of its token. If so, the next call logs in again. */
     boolean loginExpired(OpenStream failed, EtcdException failure) {
         return login.renewed(failure, failed.token());
-    }
-
-    /** Records that a member has accepted a stream's token. */
-    void loginAccepted() {
-        login.accepted();
     }
 
     /** Sends later calls to another member, if the failure may be specific to this stream's member. */
@@ -288,38 +242,15 @@ final class Calls {
         return timeout == null ? settings.timeout() : timeout;
     }
 
-    RenewalClock renewalClock() {
-        return settings.renewalClock();
-    }
-
     int largestAnswer() {
         return settings.largestAnswer();
-    }
-
-    /** Runs a task on a thread that ends when the client is closed. */
-    void start(String name, Runnable task) {
-        members.start(name, task);
-    }
-
-    /** Waits; false if the client was closed. */
-    boolean pause(long nanos) {
-        return members.pause(nanos);
     }
 
     boolean isClosed() {
         return members.isClosed();
     }
 
-    /** Makes all calls fail, without waiting for the client's threads. */
-    void disconnect(String reason) {
-        members.disconnect(reason);
-    }
-
     EtcdException closedFailure() {
         return members.closedFailure();
-    }
-
-    void join() {
-        members.join();
     }
 }

@@ -273,7 +273,7 @@ public final class ClientBuilder {
         Members cluster = new Members(settings);
         Calls calls = new Calls(cluster, settings);
         if (!followInterval.isZero()) {
-            calls.start("etcd-client members", new MemberFollower(calls, cluster, followInterval));
+            calls.members.start("etcd-client members", new MemberFollower(calls, cluster, followInterval));
         }
         return new EtcdClient(calls);
     }

@@ -33,13 +33,10 @@ final class ConnectionPool {
     /** The connections that have not ended yet. One that accepts no new calls may still have calls in progress. */
     private final List<Http2Connection> connections = new CopyOnWriteArrayList<>();
 
-    /** The connector threads that may still be alive. */
-    private final List<Thread> connectors = new CopyOnWriteArrayList<>();
-
     private volatile Duration pingInterval;
 
     // Guarded by this
-    private @Nullable Connector connector;
+    private @Nullable Thread connector;
     private @Nullable String closeReason;
     private @Nullable Throwable lastFailure;
     private long lastFailureAt;
@@ -78,15 +75,14 @@ final class ConnectionPool {
 
     /** Starts a connection attempt, unless one is running or a connection has room for a call. Returns whether one is running. */
     synchronized boolean connectSoon() {
-        if (connector == null && closeReason == null && withRoom() == null) {
-            connector = new Connector(lastFailure == null ? 0 : RECONNECT_PAUSE);
-            connector.start();
-            for (Thread earlier : List.copyOf(connectors)) {
-                if (!earlier.isAlive()) {
-                    connectors.remove(earlier);
-                }
+        if (connector == null && withRoom() == null) {
+            try {
+                connector = member.members.start(
+                        "etcd-client connect " + endpoint.name(),
+                        new Connector(lastFailure == null ? 0 : RECONNECT_PAUSE));
+            } catch (EtcdException closed) {
+                // The callers notice that themselves.
             }
-            connectors.add(connector);
         }
         return connector != null;
     }
@@ -97,8 +93,8 @@ final class ConnectionPool {
      * @throws EtcdException if the member is unreachable; no request has been sent in that case
      */
     synchronized boolean connect(long since, long waitingSince, Deadline limit) {
-        if (closeReason != null) {
-            throw EtcdException.unreached(closeReason, null);
+        if (member.members.isClosed()) {
+            throw member.members.closedFailure();
         }
         if (hasFailedSince(since)) {
             throw unreached(Objects.requireNonNull(lastFailure));
@@ -118,13 +114,11 @@ final class ConnectionPool {
     }
 
     /** Connects for all waiting calls, so that no caller's deadline or interrupt ends the attempt of another. */
-    private final class Connector extends Thread {
+    private final class Connector implements Runnable {
         private final long delay;
 
         Connector(long delay) {
-            super("etcd-client connect " + endpoint.name());
             this.delay = delay;
-            setDaemon(true);
         }
 
         @Override
@@ -217,13 +211,6 @@ final class ConnectionPool {
         for (Http2Connection connection : connections) {
             connection.close(reason);
             connection.join();
-        }
-    }
-
-    /** Waits for the connector threads after {@link #close}: at most a second for each, as a name lookup cannot be interrupted. */
-    void join() throws InterruptedException {
-        for (Thread thread : connectors) {
-            thread.join(1_000);
         }
     }
 }

@@ -37,7 +37,7 @@ public final class EtcdClient implements AutoCloseable {
 
     EtcdClient(Calls calls) {
         this.calls = calls;
-        this.shared = calls.shared();
+        this.shared = calls.members.shared;
     }
 
     /**
@@ -120,7 +120,7 @@ public final class EtcdClient implements AutoCloseable {
      * first request.
      */
     public void connect() {
-        calls.connect();
+        calls.members.connect();
     }
 
     /**
@@ -263,7 +263,7 @@ public final class EtcdClient implements AutoCloseable {
 
     /** Grants a lease and renews it until it is closed. The TTL is rounded down to whole seconds, and is at least 1. */
     public KeptLease keep(Duration timeToLive) {
-        var sentAt = calls.renewalClock().read();
+        var sentAt = calls.settings.renewalClock().read();
         LeaseGrantResponse granted = lease().leaseGrant(LeaseGrantRequest.newBuilder()
                 .setTTL(Math.max(1, timeToLive.toSeconds()))
                 .build());
@@ -278,7 +278,7 @@ public final class EtcdClient implements AutoCloseable {
      *     thread that renews all leases, so it must not block. If it throws there, renewal stops and the lease is reported as lost
      */
     public KeptLease keep(long id, Consumer<? super LeaseKeepAliveResponse> renewals) {
-        var sentAt = calls.renewalClock().read();
+        var sentAt = calls.settings.renewalClock().read();
         LeaseKeepAliveResponse first = lease().leaseKeepAlive(
                         LeaseKeepAliveRequest.newBuilder().setID(id).build());
         renewals.accept(first);
@@ -299,8 +299,8 @@ public final class EtcdClient implements AutoCloseable {
     public void close(String reason) {
         // Disconnect first, so that background work finds the client closed when the scheduler wakes it. Join the
         // threads last, because they may be waiting for that work.
-        calls.disconnect(reason);
+        calls.members.disconnect(reason);
         shared.close(reason);
-        calls.join();
+        calls.members.join();
     }
 }

@@ -62,7 +62,7 @@ final class LeaseKeeper {
     LeaseKeeper(Calls calls, Scheduler scheduler) {
         this.calls = calls;
         this.scheduler = scheduler;
-        this.clock = calls.renewalClock();
+        this.clock = calls.settings.renewalClock();
         this.schedule = new RenewalSchedule<>(clock);
         scheduler.closed().thenRun(this::wake);
     }
@@ -109,7 +109,7 @@ final class LeaseKeeper {
     private synchronized void add(KeptLease lease, long due) {
         requireOpen();
         if (!running) {
-            calls.start("etcd-client leases", this::run);
+            calls.members.start("etcd-client leases", this::run);
             running = true;
         }
         if (!polling) {

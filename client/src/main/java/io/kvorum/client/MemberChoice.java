@@ -3,6 +3,7 @@ package io.kvorum.client;
 import io.kvorum.client.EndpointHealth.State;
 import io.kvorum.client.Member.Traffic;
 import io.kvorum.client.http2.Deadline;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -17,11 +18,13 @@ import java.util.concurrent.atomic.AtomicInteger;
 final class MemberChoice {
     private final Members members;
     private final boolean balanced;
+    private final Duration slowThreshold;
     private final AtomicInteger next = new AtomicInteger();
 
-    MemberChoice(Members members, boolean balanced) {
+    MemberChoice(Members members, Settings settings) {
         this.members = members;
-        this.balanced = balanced;
+        balanced = settings.balanced();
+        slowThreshold = settings.slowThreshold();
     }
 
     /** The member that is tried first while none is connected. */
@@ -50,8 +53,7 @@ final class MemberChoice {
             at(all, start).connectSoon(traffic);
         }
         // A member can pass its probe and still fail this call, so the others come first.
-        return new Choice<>(
-                untried, allowed, traffic, since, deadline, members.slowThreshold(), members.connectLimit());
+        return new Choice<>(untried, allowed, traffic, since, deadline, slowThreshold, members.connectLimit);
     }
 
     /** Without balancing, later calls stay at the member in this position. */

@@ -38,7 +38,7 @@ final class MemberFollower implements Runnable {
     public void run() {
         do {
             refresh();
-        } while (calls.pause(interval.toNanos()));
+        } while (calls.members.pause(interval.toNanos()));
     }
 
     private void refresh() {

@@ -23,6 +23,10 @@ final class Members {
 
     final Waiter.Group closing = new Waiter.Group();
     final ClusterGuard guard;
+    final MemberChoice choice;
+
+    /** How long a call waits for a connection attempt, whose name lookup has no timeout. */
+    final Duration connectLimit;
 
     /** False while the client can only ever have one endpoint, so that it need not ask for cluster IDs. */
     volatile boolean several;
@@ -33,7 +37,6 @@ final class Members {
     private volatile List<Member> inUse;
     private final Settings settings;
     private final ClientTls tls;
-    private final MemberChoice choice;
     private final CountDownLatch ended = new CountDownLatch(1);
     private volatile String closeReason = "";
 
@@ -48,6 +51,7 @@ final class Members {
             secure |= endpoint.secure();
         }
         this.settings = settings;
+        connectLimit = settings.attemptTimeout().plus(settings.attemptTimeout());
         guard = new ClusterGuard(settings.warnings());
         several = settings.endpoints().size() > 1;
         tls = new ClientTls(settings.tls(), settings.warnings());
@@ -58,7 +62,7 @@ final class Members {
             all.add(new Member(this, endpoint, settings, tls));
         }
         inUse = List.copyOf(all);
-        choice = new MemberChoice(this, settings.balanced());
+        choice = new MemberChoice(this, settings);
     }
 
     /** The members that new calls may go to; never empty. */
@@ -99,18 +103,10 @@ final class Members {
         throw new IllegalArgumentException(name + " is not one of this client's endpoints");
     }
 
-    MemberChoice choice() {
-        return choice;
-    }
-
-    /** How long a call waits for a connection attempt, whose name lookup has no timeout. */
-    Duration connectLimit() {
-        return settings.attemptTimeout().multipliedBy(2);
-    }
-
-    /** If no member is ready, a connection to one more is started at this interval. */
-    Duration slowThreshold() {
-        return settings.slowThreshold();
+    /** Starts connecting, in the background, to the member that the next call will use. */
+    void connect() {
+        start();
+        choice.first().pool(Member.Traffic.CALLS).connectSoon();
     }
 
     /** Starts the keepalive thread unless it is running. Call this before the first call. */
@@ -126,7 +122,7 @@ final class Members {
     }
 
     /** Runs a task on a thread that {@link #join} waits for. The task must exit when {@link #pause} returns false or calls fail. */
-    synchronized void start(String name, Runnable task) {
+    synchronized Thread start(String name, Runnable task) {
         if (isClosed()) {
             throw closedFailure();
         }
@@ -139,6 +135,7 @@ final class Members {
         thread.setDaemon(true);
         thread.start();
         threads.add(thread);
+        return thread;
     }
 
     private final class KeepAliveTask implements Runnable {
@@ -186,14 +183,9 @@ final class Members {
         closing.run();
     }
 
-    /** Waits for the client's threads after {@link #disconnect}: at most a second for each, as application code may block them. */
+    /** Waits for the client's threads after {@link #disconnect}: at most a second for each, as application code or a name lookup may block them. */
     void join() {
         try {
-            for (Member member : all) {
-                for (ConnectionPool pool : member.pools()) {
-                    pool.join();
-                }
-            }
             for (Thread thread : threads) {
                 if (thread != Thread.currentThread()) {
                     thread.join(1_000);

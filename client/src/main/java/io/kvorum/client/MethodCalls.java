@@ -81,6 +81,8 @@ public final class MethodCalls {
     /** Starts a bidirectional streaming call. The member ends it if it loses its leader. */
     public <A> Conversation<A> converse(String method, Parser<A> answers) {
         return new Conversation<>(
-                calls, calls.open(method, true, calls.limit(), Deadline.NEVER, calls.attempts()), answers);
+                calls,
+                calls.open(method, Calls.REQUIRE_LEADER, calls.limit(), Deadline.NEVER, calls.attempts()),
+                answers);
     }
 }

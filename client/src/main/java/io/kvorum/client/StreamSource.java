@@ -47,7 +47,7 @@ final class StreamSource {
             return connection;
         }
         if (connectLimit == null) {
-            connectLimit = deadline.orIn(members.connectLimit());
+            connectLimit = deadline.orIn(members.connectLimit);
             connectingSince = System.nanoTime();
         }
         waiter.waitFor(

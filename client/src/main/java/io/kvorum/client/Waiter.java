@@ -16,6 +16,14 @@ class Waiter implements Runnable, Executor {
     static final class Group implements Runnable {
         private final Set<Waiter> waiters = new LinkedHashSet<>();
 
+        private synchronized void add(Waiter waiter) {
+            waiters.add(waiter);
+        }
+
+        private synchronized void remove(Waiter waiter) {
+            waiters.remove(waiter);
+        }
+
         @Override
         public synchronized void run() {
             for (Waiter waiter : waiters) {
@@ -34,14 +42,10 @@ class Waiter implements Runnable, Executor {
     final void waitFor(@Nullable Group next, Deadline until) {
         due = until;
         if (group != null && group != next) {
-            synchronized (group) {
-                group.waiters.remove(this);
-            }
+            group.remove(this);
         }
         if (next != null && group != next) {
-            synchronized (next) {
-                next.waiters.add(this);
-            }
+            next.add(this);
             run(); // the event may have happened just now
         }
         group = next;

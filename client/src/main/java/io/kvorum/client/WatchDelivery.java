@@ -30,7 +30,7 @@ final class WatchDelivery {
             Consumer<? super WatchResponse> changes,
             Consumer<? super Throwable> end) {
         this.calls = calls;
-        this.scheduler = calls.shared().scheduler();
+        this.scheduler = calls.members.shared.scheduler();
         this.watcher = watcher;
         this.group = group;
         this.changes = changes;
@@ -82,7 +82,9 @@ final class WatchDelivery {
     /** Watches that can use the same members wait for the same thing, so they reconnect one after the other. */
     private void recover(EtcdException failure) {
         long backoff = group.recover(failure, Deadline.NEVER, Deadline.NEVER);
-        scheduler.at(backoff, () -> scheduler.serially("watch " + calls.scope(), this::reconnect));
+        String queue =
+                calls.only == null ? "watch" : "watch " + calls.only.endpoint().name();
+        scheduler.at(backoff, () -> scheduler.serially(queue, this::reconnect));
     }
 
     private void reconnect() {

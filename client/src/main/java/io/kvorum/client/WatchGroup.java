@@ -96,7 +96,7 @@ public final class WatchGroup implements AutoCloseable {
                 }
             } catch (EtcdException failure) {
                 long backoff = recover(failure, deadline, connectLimit);
-                if (backoff > 0 && !calls.pause(backoff)) {
+                if (backoff > 0 && !calls.members.pause(backoff)) {
                     throw calls.closedFailure();
                 }
             }
@@ -121,7 +121,8 @@ public final class WatchGroup implements AutoCloseable {
         if (closed) {
             throw EtcdException.answered(StatusCode.CANCELED, ErrorCode.CONTEXT_CANCELED.text());
         }
-        OpenStream open = calls.open("etcdserverpb.Watch/Watch", true, deadline, Deadline.NEVER, attempts);
+        OpenStream open =
+                calls.open("etcdserverpb.Watch/Watch", Calls.REQUIRE_LEADER, deadline, Deadline.NEVER, attempts);
         current = open;
         if (closed) {
             open.stream().close();
@@ -144,7 +145,7 @@ public final class WatchGroup implements AutoCloseable {
             }
         }
         if (!response.getCanceled()) {
-            calls.loginAccepted();
+            calls.login.accepted();
         }
         established = true;
         corrupt.clear();

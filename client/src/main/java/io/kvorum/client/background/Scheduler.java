@@ -5,7 +5,6 @@ import io.kvorum.host.JoinableThreads;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
@@ -44,7 +43,6 @@ public final class Scheduler {
             .toList();
 
     private final Map<String, ThreadPoolExecutor> queues = new ConcurrentHashMap<>();
-    private final Set<CompletableFuture<Void>> timers = ConcurrentHashMap.newKeySet();
     private final CompletableFuture<String> closed = new CompletableFuture<>();
 
     public Scheduler() {
@@ -59,18 +57,14 @@ public final class Scheduler {
      * Returns a future that completes after a delay, or fails when the client is closed. Cancelling it frees the timer. Dependent stages
      * run on the timer thread, so they must not block, make requests or call the application.
      */
-    @SuppressWarnings("CollectionUndefinedEquality") // identity is intended
     public CompletableFuture<Void> after(long nanos) {
         CompletableFuture<Void> due = new CompletableFuture<>();
-        timers.add(due);
-        Future<?> task = timer.schedule(() -> due.complete(null), nanos, TimeUnit.NANOSECONDS);
-        due.whenComplete((done, failure) -> {
-            timers.remove(due);
-            task.cancel(false);
+        Future<?> task = at(nanos, () -> {
+            var unused = closed.isDone()
+                    ? due.completeExceptionally(EtcdException.unreached(closed.join(), null))
+                    : due.complete(null);
         });
-        if (closed.isDone()) {
-            due.completeExceptionally(clientClosed());
-        }
+        due.whenComplete((done, failure) -> task.cancel(false));
         return due;
     }
 
@@ -147,8 +141,6 @@ public final class Scheduler {
     /** Fails all timers, and waits up to a second for each kind of thread. Call it after the connections are closed. */
     void close(String message) {
         closed.complete(message);
-        EtcdException reason = clientClosed();
-        timers.forEach(due -> due.completeExceptionally(reason));
         for (Runnable pending : timer.getQueue()) {
             if (timer.remove(pending)) {
                 pending.run();
@@ -163,9 +155,5 @@ public final class Scheduler {
         timer.setKeepAliveTime(
                 1, TimeUnit.MILLISECONDS); // no shutdown, because the remaining callbacks may need threads
         timerThreads.joinInterruptibly(CLOSE_TIMEOUT);
-    }
-
-    private EtcdException clientClosed() {
-        return EtcdException.unreached(closed.join(), null);
     }
 }

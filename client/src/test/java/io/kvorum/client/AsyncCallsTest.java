@@ -28,6 +28,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -274,6 +275,53 @@ final class AsyncCallsTest {
 
         resumed.complete(null);
         assertThat(large.join()).isEqualTo(7);
+    }
+
+    @Test
+    void aSupplierThatHangsBlocksNoCallerAndIsAskedOnce() {
+        CompletableFuture<String> token = new CompletableFuture<>();
+        Semaphore asked = new Semaphore(0);
+        first.on("Put", DONE);
+        EtcdClient client = build(TestClients.to(first.endpoint()).tokenSupplier(() -> {
+            asked.release();
+            return token.join();
+        }));
+        CompletableFuture<?> cancelled = client.kv().putAsync(PUT);
+        asked.acquireUninterruptibly();
+        CompletableFuture<?> patient = client.kv().putAsync(PUT);
+        cancelled.cancel(false);
+
+        assertThat(failureOf(client.within(Duration.ofMillis(50)).kv().putAsync(PUT))
+                        .retry())
+                .isEqualTo(Retry.SAFE);
+        assertThat(asked.availablePermits()).isZero();
+
+        token.complete("t");
+        patient.join();
+        assertThat(first.calls).singleElement().matches(call -> "t".equals(call.headers.get("token")));
+    }
+
+    /** The requests exceed what the sockets can buffer. */
+    @Test
+    void callsWaitForACongestedConnectionWithoutBlockingTheirCaller() {
+        CompletableFuture<Void> resumed = new CompletableFuture<>();
+        first.on("Put", DONE).on("Range", call -> {
+            call.openWindows();
+            call.complete(RangeResponse.getDefaultInstance());
+            resumed.join();
+        });
+        EtcdClient client = toFirst();
+        client.get("stalls the member");
+        PutRequest large = PutRequest.newBuilder()
+                .setValue(ByteString.copyFrom(new byte[60_000]))
+                .build();
+
+        var puts = Stream.generate(() -> client.kv().putAsync(large)).limit(300).toList();
+        puts.get(299).cancel(false);
+        resumed.complete(null);
+
+        puts.subList(0, 299).forEach(CompletableFuture::join);
+        assertThat(first.connections()).isOne();
     }
 
     @Test

@@ -5,6 +5,7 @@ import io.kvorum.api.error.Retry;
 import io.kvorum.api.error.StatusCode;
 import io.kvorum.client.error.EtcdException;
 import java.time.Duration;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +30,11 @@ public final class Deadline {
      */
     public static Deadline in(Duration time) {
         return time.isZero() ? NEVER : new Deadline(System.nanoTime() + time.toNanos(), false);
+    }
+
+    /** Returns a random deadline within this many milliseconds, for a backoff. */
+    public static Deadline jittered(long millis) {
+        return in(Duration.ofNanos(1 + ThreadLocalRandom.current().nextLong(TimeUnit.MILLISECONDS.toNanos(millis))));
     }
 
     /** The remaining nanoseconds; zero or less if the deadline has passed. */
@@ -62,6 +68,13 @@ public final class Deadline {
         LockSupport.parkNanos(left());
         if (Thread.interrupted()) {
             throw interrupted(new InterruptedException());
+        }
+    }
+
+    /** Waits until this deadline, or an interrupt, which stays pending. A finished call may leave a permit, so parking once is not enough. */
+    public void sleep() {
+        while (!passed() && !Thread.currentThread().isInterrupted()) {
+            LockSupport.parkNanos(left());
         }
     }
 

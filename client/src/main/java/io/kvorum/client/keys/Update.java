@@ -23,9 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -75,7 +72,7 @@ public final class Update<K, V> {
                 String text = "other clients kept changing the update's keys until its timeout; nothing was written";
                 throw new EtcdException(StatusCode.ABORTED, text, Retry.SAFE, null);
             }
-            LockSupport.parkNanos(ThreadLocalRandom.current().nextLong(TimeUnit.MILLISECONDS.toNanos(backoff)));
+            Deadline.jittered(backoff).sleep();
         }
     }
 

@@ -3,6 +3,7 @@ package io.kvorum.client.recipe;
 import io.kvorum.api.error.Retry;
 import io.kvorum.client.EtcdClient;
 import io.kvorum.client.error.EtcdException;
+import io.kvorum.client.http2.Deadline;
 import io.kvorum.client.keys.Entry;
 import io.kvorum.client.keys.Keys;
 import io.kvorum.client.recipe.CounterBatches.Addition;
@@ -10,9 +11,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 
 /** A 64-bit counter, stored as decimal text in one key. A missing key counts as 0. Immutable and thread-safe. */
 public final class DistributedCounter {
@@ -80,8 +78,7 @@ public final class DistributedCounter {
                 results.forEach((addition, result) -> addition.result().complete(result));
                 return;
             }
-            LockSupport.parkNanos(
-                    TimeUnit.MILLISECONDS.toNanos(ThreadLocalRandom.current().nextInt(backoff)));
+            Deadline.jittered(backoff).sleep();
         }
     }
 

@@ -61,9 +61,10 @@ final class ClusterGuard {
         }
         synchronized (this) {
             Long before = connection.clusterId == 0 ? null : latest.put(member, connection.clusterId);
-            successor = before != null && before == followed && before != connection.clusterId
-                    ? connection.clusterId
-                    : successor;
+            // An operator may repeat a restore, with yet another ID, before the client has followed it.
+            if (before != null && before != connection.clusterId && (before == followed || before == successor)) {
+                successor = connection.clusterId;
+            }
         }
     }
 

@@ -163,6 +163,22 @@ final class OneClusterTest {
         }
     }
 
+    @Test
+    void theClientFollowsARestoreThatWasRepeatedWithAnotherId() throws IOException {
+        List<FakeMember> all = List.of(server(OURS), server(OURS), server(OURS));
+        try (EtcdClient client = toAll().balanced(false).build()) {
+            client.get("key");
+            reinstall(all.get(0));
+            client.at(all.get(0).endpoint()).get("connected");
+            for (FakeMember server : all) {
+                server.identification = FakeMember.inCluster(OTHER + 1);
+                server.cut();
+            }
+
+            assertThat(client.get("key")).isEmpty();
+        }
+    }
+
     /** A member with an alarm refuses watches, but must get the call that disarms it. */
     @Test
     void endpointsThatDoNotRevealTheirClusterAreUsed() throws IOException {

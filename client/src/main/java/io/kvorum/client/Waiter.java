@@ -8,7 +8,7 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a {@link Call} is waiting for. {@link #run} wakes it, from any thread and without blocking; a needless wake-up does no harm. This
+ * Suspends a {@link Call}. {@link #run} wakes it, from any thread and without blocking; a needless wake-up does no harm. This
  * class blocks the thread that has created it, and {@link AsyncCall} schedules a task instead.
  */
 class Waiter implements Runnable, Executor {

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What a member does with a name beyond reading the setting, whether the name comes as a flag, a variable or a key in the file. Most names
+ * The special handling of a setting's name, whether the name comes as a flag, a variable or a key in the file. Most names
  * here are those of earlier releases of etcd and of its packagers.
  *
  * @param target the setting or feature gate that the action refers to; empty if it has none

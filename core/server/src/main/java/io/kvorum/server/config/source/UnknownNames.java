@@ -35,7 +35,7 @@ record UnknownNames(SettingCatalog catalog, Findings findings) {
         }
     }
 
-    /** What a plug-in's setting protects is unknown. Single words, such as archive and archives, resemble each other too often. */
+    /** Any setting of a plug-in may be a restriction. Single words, such as archive and archives, resemble each other too often. */
     private boolean protects(String setting, String variable) {
         NameRule.Action action = NameRule.of(setting, catalog).action();
         return action == NameRule.Action.PROTECT

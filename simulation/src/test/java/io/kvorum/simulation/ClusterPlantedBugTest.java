@@ -19,6 +19,7 @@ class ClusterPlantedBugTest {
     }
 
     @Test
+    @Tag("deep")
     void correctMembersSurviveContestedElections() {
         SimulationSettings settings = SimulationSettings.of(3, PlantedBugs.withContestedElections());
         for (int seed = 1; seed <= 20; seed++) {

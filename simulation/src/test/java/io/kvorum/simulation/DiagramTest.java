@@ -105,7 +105,7 @@ final class DiagramTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("deep")
     void theCommandSavesTheDiagram(@TempDir Path folder) {
         assertThat(new CommandLine(new Simulate())
                         .execute(

@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -68,6 +69,7 @@ public class BackupIT {
     }
 
     @Test
+    @Tag("deep")
     void f122_f219_usersMoveBothWaysWithTheirPasswords() throws Exception {
         Path etcd = Programs.referenceEtcd();
         try (ServerProcess server = ServerProcess.in(folder("first")).start()) {

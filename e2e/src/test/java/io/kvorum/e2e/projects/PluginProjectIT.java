@@ -181,6 +181,7 @@ final class PluginProjectIT {
     }
 
     @Test
+    @Tag("deep")
     void theServerTestLoadsTheBuiltJarAndNoticesALibraryThatOnlyTheOtherTestsHave() throws Exception {
         Files.createDirectory(directory.resolve("incomplete"));
         Path incomplete = project("incomplete");

@@ -28,6 +28,7 @@ final class CallCostIT {
     private record Call(String name, long bytecodesMax, Runnable make) {}
 
     @Test
+    @Tag("deep")
     void aPutTakesAShortWay() throws Exception {
         assertFirstCallsAreWithinBounds(1);
     }

@@ -26,6 +26,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -213,6 +214,7 @@ final class EtcdDirectoryIT {
     }
 
     @Test
+    @Tag("deep")
     void aLogThatIsLargerThanTheHeapIsStreamed() throws IOException {
         Path database = directory.resolve("data/member/snap/db");
         writeOneKey(EtcdRelease.DEBIAN);

@@ -117,6 +117,7 @@ final class PluginReportIT {
 
     /** As {@code benchmarks/parts} does. */
     @Test
+    @Tag("deep")
     void configurationsAreCompared() throws Exception {
         String output = BenchmarkTool.run(
                 directory,

@@ -28,6 +28,7 @@ final class CompareInterfacesTest {
     private final StringWriter progress = new StringWriter();
 
     @Test
+    @Tag("deep")
     void eachRpcIsTimedOnBothServers() throws IOException {
         assertThat(run("--only=rpcs")).as(progress.toString()).isZero();
 

@@ -52,7 +52,8 @@ final class EarlierDirectoriesTest {
                 "acb1cefb",
                 "f8c6e45b",
                 "4a5727c9",
-                "243811e5"
+                "243811e5",
+                "243811e5-v2"
             })
     void itIsOpenedWhole(String release) throws IOException {
         try (InputStream packed = resource(release + ".zip")) {

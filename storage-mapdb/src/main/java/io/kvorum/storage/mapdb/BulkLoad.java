@@ -37,7 +37,7 @@ final class BulkLoad {
 
     /** The same for a value that is already compressed. */
     void row(Keyspace keyspace, Bytes key, ValueRecord record) throws IOException {
-        storedRow(keyspace, key, target.values().store(keyspace, record));
+        storedRow(keyspace, key, target.values().store(record));
         syncIfDue();
     }
 

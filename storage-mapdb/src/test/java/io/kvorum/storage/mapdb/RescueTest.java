@@ -78,7 +78,27 @@ final class RescueTest {
         assertThat(lostRows(FIRST_INDEX_PAGE)).isZero();
     }
 
+    @Test
+    void aLostValueFileLosesOnlyItsRows() throws IOException {
+        write(0, false);
+        try (SimulatedStore store = new SimulatedStore(Volume.local(), directory)) {
+            Files.delete(store.valueFiles().get(0));
+        }
+
+        assertThat(lostRows(FIRST_INDEX_PAGE)).isOne();
+    }
+
     private void write(int rows, boolean defragmented) {
+        Config inTree = Config.builder(StorageSettings.KEYS)
+                .set(StorageSettings.VALUE_FILE_THRESHOLD_BYTES, 0L)
+                .build();
+        try (SimulatedStore store = new SimulatedStore(Volume.local(), directory, inTree)) {
+            WriteBatch batch = new WriteBatch();
+            // Takes a record of several parts
+            put(batch, META, Bytes.utf8("name large"), Bytes.wrap(new byte[70_000]));
+            store.storage.apply(batch);
+            store.flush();
+        }
         try (SimulatedStore store = new SimulatedStore(Volume.local(), directory)) {
             WriteBatch batch = new WriteBatch();
             for (int row = 0; row < rows; row++) {
@@ -88,8 +108,8 @@ final class RescueTest {
                         StorageMeasurement.key(row),
                         row % 400 == 1 ? SimulatedStore.value(row) : Bytes.utf8("row".repeat(row % 9)));
             }
-            // Takes a record of several parts
-            put(batch, META, Bytes.utf8("name large"), Bytes.wrap(new byte[70_000]));
+            put(batch, META, Bytes.utf8("name in file"), SimulatedStore.value(0));
+            put(batch, META, Bytes.utf8("name lookalike"), Bytes.utf8("12345678name\1abc\1def\2ghi"));
             for (int row = 0; row < 200; row++) {
                 put(batch, META, Bytes.utf8("name " + row % 20), Bytes.utf8("version " + row));
                 Bytes deleted = StorageMeasurement.key(row < 50 ? row : row * 5L);
@@ -122,7 +142,7 @@ final class RescueTest {
                 .rescue(
                         Config.builder(StorageSettings.KEYS).build(),
                         context,
-                        (keyspace, key, value) -> key.startsWith(Bytes.utf8("name")))
+                        (keyspace, key, value) -> value.equals(written.get(META).get(key)))
                 .orElseThrow()) {
             return lostRows(rescued, ROWS) + lostRows(rescued, META);
         } finally {

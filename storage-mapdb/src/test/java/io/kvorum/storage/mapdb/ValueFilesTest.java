@@ -1,5 +1,6 @@
 package io.kvorum.storage.mapdb;
 
+import static io.kvorum.storage.mapdb.RecordedBatches.META;
 import static io.kvorum.storage.mapdb.RecordedBatches.ROWS;
 import static io.kvorum.storage.mapdb.SimulatedStore.VALUE_BYTES;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -80,6 +81,41 @@ final class ValueFilesTest {
             assertThat(store.rows()).isEqualTo(range(0, 1_000));
             assertThat((double) store.storage.stats().inUse() / data).isBetween(1.0, 1.02);
         }
+    }
+
+    @Test
+    void anOverwrittenValueDoesNotRewriteItsNeighboursAndItsSpaceReturns() throws IOException {
+        try (SimulatedStore store = new SimulatedStore(files, directory, DISABLED)) {
+            overwrite(store, range(0, 8));
+        }
+        try (SimulatedStore store = new SimulatedStore(files, directory)) {
+            overwrite(store, range(8, 7));
+            long before = written();
+            overwrite(store, range(16, 1));
+            assertThat(written() - before).isLessThan(5L * VALUE_BYTES);
+
+            for (int round = 1; round <= 40; round++) {
+                overwrite(
+                        store, LongStream.range(0, 100).map(n -> 8 * n).boxed().toList());
+                store.settle();
+            }
+            assertThat(store.valueFileBytes()).isBetween(1L, 6L << 20);
+        }
+        try (SimulatedStore store = new SimulatedStore(files, directory)) {
+            assertThat(range(0, 8))
+                    .map(name -> store.storage.get(META, Bytes.utf8("name " + name)))
+                    .containsExactlyElementsOf(LongStream.of(792, 9, 10, 11, 12, 13, 14, 7)
+                            .mapToObj(SimulatedStore::value)
+                            .toList());
+        }
+    }
+
+    /** Puts the values under eight names in a small keyspace. */
+    private static void overwrite(SimulatedStore store, List<Long> values) {
+        WriteBatch batch = new WriteBatch();
+        values.forEach(value -> batch.put(META, Bytes.utf8("name " + value % 8), SimulatedStore.value(value)));
+        store.storage.apply(batch);
+        store.flush();
     }
 
     @Test

@@ -35,7 +35,10 @@ public final class MapDbRescue implements RescuedStorage {
         this.pages = pages;
         this.values = values;
         this.records = new Records(new JournaledVolume(pages));
-        this.leaves = new Leaves(records, keyspaces, values.hasDirectory(), formats);
+        this.leaves = new Leaves(records, keyspaces, values.hasDirectory(), (keyspace, key, stored) -> {
+            Bytes value = values.value(keyspace, key, stored);
+            return formats.matches(keyspace, key, value == null ? stored : value);
+        });
     }
 
     @Override
@@ -47,7 +50,7 @@ public final class MapDbRescue implements RescuedStorage {
                 return leaf.rows().stream()
                         .filter(row -> row.key().equals(key))
                         .findFirst()
-                        .map(row -> require(valueOf(row), keyspace))
+                        .map(row -> require(valueOf(keyspace, row), keyspace))
                         .orElse(null);
             }
             id = leaf.next();
@@ -83,7 +86,7 @@ public final class MapDbRescue implements RescuedStorage {
                 }
                 left--;
                 key = row.key();
-                value = require(valueOf(row), keyspace);
+                value = require(valueOf(keyspace, row), keyspace);
                 return true;
             }
 
@@ -108,7 +111,7 @@ public final class MapDbRescue implements RescuedStorage {
         for (int id : tree.tailMap(Objects.requireNonNullElse(tree.floorKey(after), Bytes.EMPTY))
                 .values()) {
             for (Node.Row row : leaf(keyspace, id).rows()) {
-                if (row.key().compareTo(after) > 0 && valueOf(row) != null) {
+                if (row.key().compareTo(after) > 0 && valueOf(keyspace, row) != null) {
                     return Optional.of(row.key());
                 }
             }
@@ -131,12 +134,12 @@ public final class MapDbRescue implements RescuedStorage {
     }
 
     /** Returns null if the value is lost. */
-    private @Nullable Bytes valueOf(Node.Row row) {
+    private @Nullable Bytes valueOf(Keyspace keyspace, Node.Row row) {
         if (row.valueId() == 0) {
-            return row.value();
+            return values.value(keyspace, row.key(), row.value());
         }
         byte[] stored = records.read(row.valueId());
-        return stored == null ? null : values.value(row.key(), Bytes.wrap(stored));
+        return stored == null ? null : values.value(keyspace, row.key(), Bytes.wrap(stored));
     }
 
     private static <T> T require(@Nullable T found, Keyspace keyspace) {

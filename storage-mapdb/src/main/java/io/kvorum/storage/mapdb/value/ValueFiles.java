@@ -108,7 +108,7 @@ public final class ValueFiles {
 
     /** Writer: returns what the tree must hold for a row, which is the value itself unless it was appended to a file. */
     public Bytes store(Keyspace keyspace, Bytes key, Bytes value) throws IOException {
-        return staysInTree(keyspace, value.length()) ? value : append(encode(keyspace, key, value));
+        return staysInTree(value.length()) ? value : append(encode(keyspace, key, value));
     }
 
     /** Writer: the same for each row of a batch; null for a deletion. On a full disk, values go into the tree, whose commit can wait for space. */
@@ -117,7 +117,7 @@ public final class ValueFiles {
         for (int row = 0; row < stored.length; row++) {
             Bytes value = batch.value(row);
             stored[row] = value;
-            if (value == null || staysInTree(batch.keyspace(row), value.length())) {
+            if (value == null || staysInTree(value.length())) {
                 continue;
             }
             ValueRecord record = encode(batch.keyspace(row), batch.key(row), value);
@@ -158,12 +158,12 @@ public final class ValueFiles {
     }
 
     /** Writer: stores a record from another store, whose threshold may differ, and returns what the tree must hold for its row. */
-    public Bytes store(Keyspace keyspace, ValueRecord record) throws IOException {
-        return staysInTree(keyspace, record.valueBytes()) ? record.value() : append(record);
+    public Bytes store(ValueRecord record) throws IOException {
+        return staysInTree(record.valueBytes()) ? record.value() : append(record);
     }
 
-    private boolean staysInTree(Keyspace keyspace, int valueBytes) {
-        return thresholdBytes == 0 || valueBytes < thresholdBytes || keyspace.size() != Keyspace.SizeClass.BULK;
+    private boolean staysInTree(int valueBytes) {
+        return thresholdBytes == 0 || valueBytes < thresholdBytes;
     }
 
     /** Writer: appends a record and returns the reference to it. A failure changes nothing. */

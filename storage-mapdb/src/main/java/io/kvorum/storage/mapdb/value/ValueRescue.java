@@ -14,8 +14,13 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads value files without their {@link ValueCatalog}, which may be damaged. Not thread-safe. */
 public final class ValueRescue implements AutoCloseable {
+    /** Short rows of text can resemble references, but to files far beyond the last one. */
+    private static final int LOST_FILES_MAX = 1 << 24;
+
     /** Only a crash leaves more than one directory. */
     private final Map<ValueDirectory, List<ValueFile>> directories = new LinkedHashMap<>();
+
+    private final int lastFile;
 
     /** Finds the files in {@code root}, except those of stores later than {@code generation}, which never became current. */
     public ValueRescue(Volume files, Path root, long generation) throws IOException {
@@ -28,6 +33,11 @@ public final class ValueRescue implements AutoCloseable {
                 }
             }
         }
+        lastFile = directories.values().stream()
+                .flatMap(List::stream)
+                .mapToInt(ValueFile::number)
+                .max()
+                .orElse(0);
     }
 
     /** Whether the store has used value files. */
@@ -36,7 +46,7 @@ public final class ValueRescue implements AutoCloseable {
     }
 
     /** The value of the row for which the tree holds {@code stored}; null if that looks like a reference to a lost record. */
-    public @Nullable Bytes value(Bytes key, Bytes stored) {
+    public @Nullable Bytes value(Keyspace keyspace, Bytes key, Bytes stored) {
         ValueReference reference = ValueReference.decodeIfPlausible(stored);
         if (reference == null) {
             return stored;
@@ -48,7 +58,9 @@ public final class ValueRescue implements AutoCloseable {
                 return record.value();
             }
         }
-        return null;
+        return keyspace.size() == Keyspace.SizeClass.BULK || reference.file() - lastFile < LOST_FILES_MAX
+                ? null
+                : stored;
     }
 
     /** Visits the live and dead records of a keyspace, up to the first damage in each file. */

@@ -122,6 +122,7 @@ final class HeapFractionsTest {
             case EXPORT_HISTORY -> "`--export-history-bytes`";
             case COMPACTION -> "a running compaction";
             case APPLIED_AHEAD -> "rows applied ahead of a slow log";
+            case SPACE_SCAN -> "one page of `kvorumctl du`";
             case V2_EVENTS -> "past v2 events";
             case WATCH_EVENTS -> "watch events";
             case PLUGIN_BUFFERS -> "the buffers of the consensus and the storage";

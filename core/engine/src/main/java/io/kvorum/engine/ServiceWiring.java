@@ -108,7 +108,16 @@ record ServiceWiring(
         // An invalid token is reported per watcher, and the stream goes on (R168).
         data.bidirectional(WatchRequest.class, this::watch).credentials(Route.Credentials.RESOLVED);
         PoolReport pools = new PoolReport(core.config.member().name(), core.pools);
-        new UsageService(core.callers, gate, core.readLanes, core.state.keys(), load, pools).addTo(data);
+        new UsageService(
+                        core.callers,
+                        gate,
+                        core.readLanes,
+                        core.state.keys(),
+                        load,
+                        pools,
+                        core.config.limits().heapBytes(),
+                        () -> core.state.storage().stats().inUse())
+                .addTo(data);
         Calls calls = new Calls(List.of(
                         new CallMeter(core.runtime.clock(), core.config.timing(), load),
                         core.streams,

@@ -23,10 +23,18 @@ import io.kvorum.spi.interceptor.KeyAccess;
 import io.kvorum.state.mvcc.MvccStore;
 import io.kvorum.state.mvcc.SpaceScan;
 import io.kvorum.state.mvcc.key.KeyInterval;
+import java.util.function.LongSupplier;
 
 /** The service {@code kvorumpb.Usage}. Any thread. */
 public record UsageService(
-        Callers callers, ReadGate gate, ReadLanes lanes, MvccStore store, LoadSampler sampler, PoolReport pools) {
+        Callers callers,
+        ReadGate gate,
+        ReadLanes lanes,
+        MvccStore store,
+        LoadSampler sampler,
+        PoolReport pools,
+        long heapBytes,
+        LongSupplier storedBytes) {
     private static final int DEPTH_MAX = 16;
 
     public void addTo(Routes routes) {
@@ -77,7 +85,7 @@ public record UsageService(
             KeyInterval unread =
                     KeyInterval.of(request.hasStart() ? request.getStart().getKey() : first, end);
             try {
-                permitted.complete(SpaceScan.page(store, request, unread));
+                permitted.complete(SpaceScan.page(store, request, unread, heapBytes, storedBytes.getAsLong()));
             } catch (KvorumException overtaken) {
                 space(context, request, reply);
             }

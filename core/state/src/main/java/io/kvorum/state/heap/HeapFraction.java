@@ -27,6 +27,8 @@ public enum HeapFraction {
     COMPACTION(1, 32),
     APPLIED_AHEAD(1, 32),
     QUEUED_FOR_STORAGE(1, 128),
+    /** One page of {@code kvorumctl du}, which the member computes at a time. */
+    SPACE_SCAN(1, 256),
     V2_EVENTS(1, 16),
     /** What {@code WatchLimits} derives from the clients' default budget. */
     WATCH_EVENTS(9, 64),

@@ -8,6 +8,8 @@ import io.kvorum.api.kvorumpb.SpaceRequest;
 import io.kvorum.api.kvorumpb.SpaceResponse;
 import io.kvorum.state.mvcc.key.KeyInterval;
 import io.kvorum.state.mvcc.key.KeyLevels;
+import io.kvorum.state.mvcc.row.RevisionBytes;
+import io.kvorum.state.schema.EngineRows;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -78,6 +80,33 @@ final class SpaceScanTest {
         assertThat(totals(pages, "/a/").get(0)).isEqualTo(3_000);
     }
 
+    /** The prefix has every n-th row, and a running compaction has removed a tenth of all rows. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3, 20})
+    void scatteredRowsAreSummedInOnePageWithoutReadingManyOthers(int spacing) {
+        int keys = 2_500;
+        for (int i = 0; i < keys * spacing; i++) {
+            fixture.put((i % spacing == 0 ? "/a/" : "/b/") + (1_000_000 + i * 7_919 % (keys * spacing)), "v");
+        }
+        fixture.storage()
+                .rows(EngineRows.KEYS)
+                .keySet()
+                .removeIf(row -> (RevisionBytes.main(row) - 2) / spacing % 10 == 0);
+        long readBefore = fixture.storage().rowsRead();
+        ByteString prefix = ByteString.copyFromUtf8("/a/");
+
+        SpaceResponse page = SpaceScan.page(
+                fixture.store(),
+                SpaceRequest.newBuilder().setPrefix(prefix).build(),
+                KeyInterval.of(prefix, ByteString.copyFromUtf8("/a0")),
+                256 << 20,
+                1 << 20);
+
+        assertThat(page.hasNext()).isFalse();
+        assertThat(totals(List.of(page), "/a/")).containsExactly(2_250L, 2_250L * 11, 0L, 0L);
+        assertThat(fixture.storage().rowsRead() - readBefore).isLessThan(3L * keys);
+    }
+
     @Test
     void aPageIsBoundedByTheSizeOfValues() {
         for (int i = 0; i < 10; i++) {
@@ -104,7 +133,8 @@ final class SpaceScanTest {
         while (true) {
             KeyInterval unread =
                     KeyInterval.of(request.hasStart() ? request.getStart().getKey() : ZERO, ZERO);
-            SpaceResponse page = SpaceScan.page(fixture.store(), request.build(), unread);
+            SpaceResponse page =
+                    SpaceScan.page(fixture.store(), request.build(), unread, new SpaceScan.Limits(2_048, 1 << 20));
             assertThat(page.getPrefixesCount()).isLessThan(1_024);
             pages.add(page);
             if (!page.hasNext()) {

@@ -77,6 +77,11 @@ public final class RowReader implements PairFields {
         return stored == null ? row : view(stored);
     }
 
+    /** The caller closes it. */
+    public AscendingRows ascending() {
+        return new AscendingRows(backend);
+    }
+
     /** From the index if possible, otherwise from the row; false if that is gone. */
     @Override
     public boolean complete(IndexLeaf leaf, int slot, FoundRevision found) {

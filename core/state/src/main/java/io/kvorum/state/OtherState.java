@@ -5,6 +5,7 @@ import io.kvorum.spi.storage.RowSource;
 import io.kvorum.spi.storage.SortedRows;
 import io.kvorum.spi.storage.StoredRows;
 import io.kvorum.state.mvcc.CheckpointFiles;
+import io.kvorum.state.mvcc.IndexSource;
 import io.kvorum.state.part.Replacement;
 import io.kvorum.state.part.ReplicatedPart;
 import io.kvorum.state.schema.EngineRows;
@@ -30,8 +31,8 @@ final class OtherState {
     }
 
     /** Hears all that the storage holds. Blocks for the disk. */
-    void addAll(RowSource storage, Optional<CheckpointFiles> checkpoint) {
-        byKeyspace.forEach((keyspace, replacement) -> replacement.addAll(keyspace, storage, checkpoint));
+    void addAll(RowSource storage, IndexSource source) {
+        byKeyspace.forEach((keyspace, replacement) -> replacement.addAll(keyspace, storage, source));
     }
 
     /** Adds the rows of an image, and verifies that they are the state after entry {@code index}. Blocks on disk I/O. */
@@ -40,7 +41,7 @@ final class OtherState {
             try (StoredRows others = stored.without(EngineRows.KEYS)) {
                 ImageRows.verify(hearing(others), schema, index);
             }
-            byKeyspace.get(EngineRows.KEYS).addAll(EngineRows.KEYS, stored.source(), checkpoint);
+            byKeyspace.get(EngineRows.KEYS).addAll(EngineRows.KEYS, stored.source(), IndexSource.of(checkpoint));
         } else {
             ImageRows.verify(hearing(rows), schema, index);
         }

@@ -22,6 +22,7 @@ import io.kvorum.state.heap.HeapFraction;
 import io.kvorum.state.lease.LeaseTable;
 import io.kvorum.state.lease.LeasesPart;
 import io.kvorum.state.mvcc.CheckpointFiles;
+import io.kvorum.state.mvcc.IndexSource;
 import io.kvorum.state.mvcc.MvccStore;
 import io.kvorum.state.mvcc.row.SpilledRows;
 import io.kvorum.state.part.Handler;
@@ -81,6 +82,10 @@ public final class ReplicatedState {
      * @param storage opened with {@link #keyspaces()} and those of additional parts, and {@link #marked marked}; the caller closes it
      */
     public ReplicatedState(StorageBackend storage, StateContext context) {
+        this(storage, context, IndexSource.of(context.checkpoint()));
+    }
+
+    ReplicatedState(StorageBackend storage, StateContext context, IndexSource source) {
         this.storage = storage;
         SpilledRows.discard(storage);
         keys = new MvccStore(storage, context.metrics(), context.rowCacheBytes());
@@ -97,7 +102,7 @@ public final class ReplicatedState {
         handlers = new Handlers(parts);
         execution = new Execution(cluster, users::newest, retries);
         OtherState stored = new OtherState(parts);
-        stored.addAll(storage, context.checkpoint());
+        stored.addAll(storage, source);
         takeOver(stored, () -> {});
     }
 

@@ -34,6 +34,7 @@ import io.kvorum.spi.storage.StorageDecorator;
 import io.kvorum.spi.storage.StorageException;
 import io.kvorum.spi.storage.WriteBatch;
 import io.kvorum.spi.volume.VolumeFullException;
+import io.kvorum.state.OfflineStorage;
 import io.kvorum.state.ReplicatedState;
 import io.kvorum.state.mvcc.CheckpointFiles;
 import io.kvorum.state.mvcc.OfflineCheckpoint;
@@ -96,9 +97,9 @@ public final class Restoration {
                     Stage.DEVELOPMENT,
                     new BaseModule(configuration, resources),
                     MemberModule.byReflection(new MemberModule(configuration, resources)),
-                    MemberModule.byReflection(new RestoringModule(state)));
+                    MemberModule.byReflection(new RestoringModule(state, member)));
             Founder founder = injector.getInstance(Founder.class);
-            StorageBackend storage = injector.getInstance(StorageBackend.class);
+            OfflineStorage storage = injector.getInstance(OfflineStorage.class);
             fill(storage, founder.members(), member);
             if (!keep) {
                 storage.close();
@@ -149,7 +150,7 @@ public final class Restoration {
         return FilteredRows.observed(rows, row -> requireWanted(member));
     }
 
-    /** Lets Ctrl-C stop a long replay. */
+    /** Lets Ctrl-C stop a long load or replay. A second thread reads the rows of a load, and so also indexes them. */
     private static final class InterruptibleStorage extends StorageDecorator {
         private final UnfinishedMember member;
 
@@ -166,12 +167,16 @@ public final class Restoration {
 
         @Override
         public LoadedRows load(SortedRows rows) {
-            return super.load(whileWanted(rows, member));
+            try (ReadAheadRows ahead = new ReadAheadRows(rows)) {
+                return super.load(whileWanted(ahead, member));
+            }
         }
 
         @Override
         public void replaceAll(SortedRows rows) {
-            super.replaceAll(whileWanted(rows, member));
+            try (ReadAheadRows ahead = new ReadAheadRows(rows)) {
+                super.replaceAll(whileWanted(ahead, member));
+            }
         }
     }
 
@@ -185,9 +190,11 @@ public final class Restoration {
     /** What a member has that lives for a moment, besides what every one has. */
     private static final class RestoringModule extends AbstractModule {
         private final FirstState state;
+        private final UnfinishedMember member;
 
-        RestoringModule(FirstState state) {
+        RestoringModule(FirstState state, UnfinishedMember member) {
             this.state = state;
+            this.member = member;
         }
 
         @Override
@@ -220,15 +227,21 @@ public final class Restoration {
             return new Founder(Birth.ofRestored(configuration, directory, new SystemNameService()));
         }
 
+        @Provides
+        @Singleton
+        OfflineStorage offlineStorage(StorageBackend storage) {
+            return new OfflineStorage(new InterruptibleStorage(storage, member));
+        }
+
         /** Requested once the storage is filled. Consensus must found the cluster with the membership that holds the origin. */
         @Provides
         @Singleton
         Birth birth(
                 Founder founder,
-                StorageBackend storage,
+                OfflineStorage storage,
                 Optional<CheckpointFiles> checkpoints,
                 Configuration configuration) {
-            ReplicatedState restored = ReplicatedState.open(storage);
+            ReplicatedState restored = storage.openState();
             Membership founders = RestoredOrigin.record(restored, founder.members());
             storage.flush().toCompletableFuture().join();
             checkpoints.ifPresent(files -> OfflineCheckpoint.writeIfDue(
@@ -241,13 +254,13 @@ public final class Restoration {
         }
     }
 
-    private void fill(StorageBackend storage, Membership founders, UnfinishedMember member) {
+    private void fill(OfflineStorage storage, Membership founders, UnfinishedMember member) {
         try {
             if (!storage.limits().durable()) {
                 throw new ComponentException("the storage is not durable; choose another one with --storage");
             }
-            new MarkedStorage(storage, EngineRows.ALL).replaceAll(whileWanted(state.rows(founders), member));
-            state.complete(new InterruptibleStorage(storage, member), founders);
+            new MarkedStorage(storage, EngineRows.ALL).replaceAll(state.rows(founders));
+            state.complete(storage, founders);
             requireWanted(member);
             storage.flush().toCompletableFuture().join();
         } catch (RuntimeException failure) {

@@ -10,7 +10,7 @@ import io.kvorum.spi.Bytes;
 import io.kvorum.spi.consensus.Membership;
 import io.kvorum.spi.storage.Keyspace;
 import io.kvorum.spi.storage.SortedRows;
-import io.kvorum.spi.storage.StorageBackend;
+import io.kvorum.state.OfflineStorage;
 import io.kvorum.state.era.EraRows;
 import io.kvorum.state.era.Gap;
 import io.kvorum.state.schema.EngineRows;
@@ -456,7 +456,7 @@ final class CommandsOnDirectoriesTest {
                     }
 
                     @Override
-                    public void complete(StorageBackend storage, Membership founders) {
+                    public void complete(OfflineStorage storage, Membership founders) {
                         throw new IllegalStateException("they have no end");
                     }
                 }))
@@ -475,7 +475,7 @@ final class CommandsOnDirectoriesTest {
                     }
 
                     @Override
-                    public void complete(StorageBackend storage, Membership founders) {
+                    public void complete(OfflineStorage storage, Membership founders) {
                         Signal.raise(new Signal("TERM"));
                         storage.replaceAll(new EndlessRows());
                     }

@@ -5,7 +5,7 @@ import io.kvorum.spi.MemberId;
 import io.kvorum.spi.ServiceLookup;
 import io.kvorum.spi.consensus.Membership;
 import io.kvorum.spi.storage.SortedRows;
-import io.kvorum.spi.storage.StorageBackend;
+import io.kvorum.state.OfflineStorage;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -71,7 +71,7 @@ public interface MemberFiles {
          *
          * @param storage contains all rows; the caller closes it
          */
-        default void complete(StorageBackend storage, Membership founders) {}
+        default void complete(OfflineStorage storage, Membership founders) {}
 
         /** The identity that the member keeps; empty if the settings determine the founders of the new cluster. */
         default Optional<KeptMember> kept() {

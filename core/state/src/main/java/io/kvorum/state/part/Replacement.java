@@ -5,8 +5,7 @@ import io.kvorum.spi.storage.KeyRange;
 import io.kvorum.spi.storage.Keyspace;
 import io.kvorum.spi.storage.RowCursor;
 import io.kvorum.spi.storage.RowSource;
-import io.kvorum.state.mvcc.CheckpointFiles;
-import java.util.Optional;
+import io.kvorum.state.mvcc.IndexSource;
 
 /**
  * A state of one part that is made beside the present one, from its rows. Nothing is seen of it before {@link #takeOver}; it
@@ -30,8 +29,8 @@ public interface Replacement {
     /** It was taken over, or will not be. Apply lane. */
     default void end() {}
 
-    /** Adds the stored rows of one keyspace; the part that owns the key index may use its checkpoint instead. Blocks on disk I/O. */
-    default void addAll(Keyspace keyspace, RowSource storage, Optional<CheckpointFiles> checkpoint) {
+    /** Adds the stored rows of one keyspace; the part that owns the key index uses {@code source} instead. Blocks on disk I/O. */
+    default void addAll(Keyspace keyspace, RowSource storage, IndexSource source) {
         try (RowCursor rows = storage.scan(keyspace, KeyRange.ALL, false, Integer.MAX_VALUE)) {
             while (rows.next()) {
                 add(keyspace, rows.key(), rows.value());

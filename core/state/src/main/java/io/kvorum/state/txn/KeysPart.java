@@ -11,7 +11,7 @@ import io.kvorum.spi.storage.RowSource;
 import io.kvorum.spi.storage.WriteBatch;
 import io.kvorum.state.command.Operations;
 import io.kvorum.state.mvcc.AttachmentVisitor;
-import io.kvorum.state.mvcc.CheckpointFiles;
+import io.kvorum.state.mvcc.IndexSource;
 import io.kvorum.state.mvcc.MvccStore;
 import io.kvorum.state.mvcc.RestoredHistory;
 import io.kvorum.state.part.Handler;
@@ -22,7 +22,6 @@ import io.kvorum.state.part.Turn;
 import io.kvorum.state.schema.EngineRows;
 import io.kvorum.state.txn.RequestRights.AttachedKeys;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Supplier;
 
 /** The keys with their history, and the requests that change them. */
@@ -116,9 +115,9 @@ public final class KeysPart implements ReplicatedPart {
             private RestoredHistory history = new RestoredHistory();
 
             @Override
-            public void addAll(Keyspace keyspace, RowSource storage, Optional<CheckpointFiles> checkpoint) {
+            public void addAll(Keyspace keyspace, RowSource storage, IndexSource source) {
                 if (keyspace.equals(EngineRows.KEYS)) {
-                    history = RestoredHistory.of(storage, checkpoint);
+                    history = source.read(storage);
                 }
             }
 

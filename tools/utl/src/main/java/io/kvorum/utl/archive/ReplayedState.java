@@ -5,7 +5,7 @@ import io.kvorum.server.offline.MemberFiles.FirstState;
 import io.kvorum.spi.ComponentException;
 import io.kvorum.spi.consensus.Membership;
 import io.kvorum.spi.storage.SortedRows;
-import io.kvorum.spi.storage.StorageBackend;
+import io.kvorum.state.OfflineStorage;
 import io.kvorum.state.ReplicatedState;
 import io.kvorum.utl.member.NoRows;
 import java.io.IOException;
@@ -22,9 +22,9 @@ record ReplayedState(Task task) implements FirstState {
     }
 
     @Override
-    public void complete(StorageBackend storage, Membership founders) {
+    public void complete(OfflineStorage storage, Membership founders) {
         try {
-            task.fill(ReplicatedState.open(storage), founders);
+            task.fill(storage.openState(), founders);
         } catch (IOException failure) {
             throw new ComponentException(ArchiveException.describe(failure), failure);
         }

@@ -14,9 +14,9 @@ import io.kvorum.server.offline.StoppedMember;
 import io.kvorum.spi.ComponentException;
 import io.kvorum.spi.consensus.Membership;
 import io.kvorum.spi.storage.SortedRows;
-import io.kvorum.spi.storage.StorageBackend;
 import io.kvorum.spi.storage.StorageSnapshot;
 import io.kvorum.spi.storage.WriteBatch;
+import io.kvorum.state.OfflineStorage;
 import io.kvorum.state.ReplicatedState;
 import io.kvorum.state.mvcc.RevisionBump;
 import io.kvorum.state.schema.EngineRows;
@@ -124,11 +124,11 @@ public final class Promote implements Action {
         }
 
         @Override
-        public void complete(StorageBackend storage, Membership founders) {
+        public void complete(OfflineStorage storage, Membership founders) {
             WriteBatch batch = new WriteBatch();
             NewHistory.forgetRemovedMembers(storage, batch);
             NewHistory.forgetAlarms(storage, batch);
-            NewHistory.begin(ReplicatedState.open(storage), founders, bump, batch);
+            NewHistory.begin(storage.openState(), founders, bump, batch);
             storage.apply(batch);
         }
     }

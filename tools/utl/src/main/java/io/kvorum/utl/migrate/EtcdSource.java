@@ -9,9 +9,9 @@ import io.kvorum.spi.consensus.CommittedEntry;
 import io.kvorum.spi.consensus.Membership;
 import io.kvorum.spi.storage.RowCursor;
 import io.kvorum.spi.storage.SortedRows;
-import io.kvorum.spi.storage.StorageBackend;
 import io.kvorum.spi.volume.Volume;
 import io.kvorum.state.Applied;
+import io.kvorum.state.OfflineStorage;
 import io.kvorum.state.ReplicatedState;
 import io.kvorum.state.backup.RestoredState;
 import io.kvorum.state.etcdfile.EtcdImage;
@@ -171,9 +171,9 @@ final class EtcdSource implements AutoCloseable {
     }
 
     /** Replays the requests that the database lacks into a storage that holds {@link #rows}, and returns the resulting state. */
-    ReplicatedState replayLog(StorageBackend storage) throws IOException {
+    ReplicatedState replayLog(OfflineStorage storage) throws IOException {
         requireUnmodified();
-        ReplicatedState state = ReplicatedState.open(storage);
+        ReplicatedState state = storage.openState();
         long base = state.applied().index();
         long term = state.applied().term();
         BatchedReplay replay = new BatchedReplay(state, this::countDenied);

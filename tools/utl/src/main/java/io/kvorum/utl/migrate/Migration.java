@@ -16,6 +16,7 @@ import io.kvorum.spi.storage.StorageBackend;
 import io.kvorum.spi.storage.StorageSnapshot;
 import io.kvorum.spi.storage.WriteBatch;
 import io.kvorum.spi.volume.Volume;
+import io.kvorum.state.OfflineStorage;
 import io.kvorum.state.ReplicatedState;
 import io.kvorum.state.era.EraRows;
 import io.kvorum.state.era.Gap;
@@ -95,7 +96,7 @@ public record Migration(MemberFiles files, Place place, boolean withoutLog, Opti
                 }
 
                 @Override
-                public void complete(StorageBackend storage, Membership founders) {
+                public void complete(OfflineStorage storage, Membership founders) {
                     try {
                         ReplicatedState state = source.replayLog(storage);
                         bump(state, BumpFlag.orElse(revisionBump, gap(source)));
@@ -148,8 +149,8 @@ public record Migration(MemberFiles files, Place place, boolean withoutLog, Opti
                     }
 
                     @Override
-                    public void complete(StorageBackend storage, Membership founders) {
-                        ReplicatedState copied = ReplicatedState.open(storage);
+                    public void complete(OfflineStorage storage, Membership founders) {
+                        ReplicatedState copied = storage.openState();
                         WriteBatch members = new WriteBatch();
                         copied.cluster().applyMembership(founders, members);
                         copied.storage().apply(members);

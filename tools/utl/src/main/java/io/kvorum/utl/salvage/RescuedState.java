@@ -14,6 +14,7 @@ import io.kvorum.spi.storage.SortedRows;
 import io.kvorum.spi.storage.StorageBackend;
 import io.kvorum.spi.storage.StorageSnapshot;
 import io.kvorum.spi.storage.WriteBatch;
+import io.kvorum.state.OfflineStorage;
 import io.kvorum.state.ReplicatedState;
 import io.kvorum.state.backup.RestoredState;
 import io.kvorum.state.mvcc.MvccStore;
@@ -92,7 +93,7 @@ final class RescuedState implements FirstState {
     }
 
     @Override
-    public void complete(StorageBackend target, Membership founders) {
+    public void complete(OfflineStorage target, Membership founders) {
         StorageBackend marked = ReplicatedState.marked(target, List.of());
         HoleFiller filler = new HoleFiller(storage, marked, compacted(marked));
         if (plan.base() == Plan.Base.STORAGE && storage.lacks(EngineRows.KEYS)) {
@@ -102,7 +103,7 @@ final class RescuedState implements FirstState {
             filledFromCopies = filler.fill(storage::visitCopies);
         }
         marked.apply(repairs(marked, filler.newestRevision()));
-        ReplicatedState state = ReplicatedState.open(target);
+        ReplicatedState state = target.openState();
         applyLog(state);
         unverifiedKeys = filler.unverifiedKeys(state);
         WriteBatch members = new WriteBatch();

@@ -34,6 +34,7 @@ final class CompareInterfaces implements Callable<Integer> {
     enum Group {
         RPCS,
         SECURED,
+        ENCRYPTED,
         V2,
         CLIENT,
         COMMANDS,
@@ -142,9 +143,16 @@ final class CompareInterfaces implements Callable<Integer> {
                     V2Rows.measure(Lists.transform(v2, one -> one.withServer(tls::secureClientPort)), turns);
                 }
             }
+            case ENCRYPTED -> {
+                try (TemporaryKeyset keyset = TemporaryKeyset.create(kvorum.utl(), directory)) {
+                    List<Product> sides = List.of(kvorum.withServer(keyset::encrypt), etcd);
+                    RpcRows.measureKeys("gRPC, encrypted", sides, turns);
+                    loads.steady("load, encrypted", servers(sides), "put1000");
+                }
+            }
             case V2 -> {
                 V2Rows.measure(v2, turns);
-                loads.steady(servers(v2), "v2-set200", "v2-get200");
+                loads.steady("load", servers(v2), "v2-set200", "v2-get200");
             }
             case CLIENT -> ClientRows.measure(kvorum, turns);
             case COMMANDS -> CommandRows.measure(products, turns);
@@ -152,6 +160,7 @@ final class CompareInterfaces implements Callable<Integer> {
             case GROWTH -> GrowthRows.measure(servers(products), turns);
             case LOAD ->
                 loads.steady(
+                        "load",
                         servers(products),
                         "put1000",
                         "get1000",

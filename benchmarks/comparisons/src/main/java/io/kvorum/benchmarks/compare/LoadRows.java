@@ -37,14 +37,14 @@ record LoadRows(EtcdBenchmark tool, Turns turns, int rounds, PrintWriter progres
     private static final Duration SLOW_SYNC = Duration.ofMillis(120);
 
     /** Runs workloads of {@code benchmarks/compare} on one member. */
-    void steady(List<ServerCommand> commands, String... names) throws IOException, InterruptedException {
+    void steady(String api, List<ServerCommand> commands, String... names) throws IOException, InterruptedException {
         List<SteadyWorkload> workloads = SteadyWorkload.all(KEYS, false).stream()
                 .filter(workload -> List.of(names).contains(workload.name()))
                 .toList();
         try (Closer closer = Closer.create()) {
             double seconds = scaled(TURN_SECONDS);
             Rounds<MeasuredServer> servers = new Rounds<>(start(commands, closer), progress);
-            add("load", new SteadyRounds(workloads, servers, rounds, seconds).run(2 * seconds));
+            add(api, new SteadyRounds(workloads, servers, rounds, seconds).run(2 * seconds));
         }
     }
 

@@ -6,6 +6,7 @@ import com.google.common.collect.ImmutableMap;
 import io.kvorum.client.EtcdClient;
 import io.kvorum.client.keys.Keys;
 import io.kvorum.client.keys.Transaction;
+import io.kvorum.client.recipe.Claim;
 import io.kvorum.client.recipe.DistributedBarrier;
 import io.kvorum.client.recipe.DistributedCounter;
 import io.kvorum.client.recipe.DistributedLock;
@@ -87,6 +88,11 @@ final class OwnClient implements ClientRows.JavaClient {
     void timeRecipes(Store store, Timer timer) throws Exception {
         int threads = timer.pick(1, 20);
         DistributedQueue<String> queue = DistributedQueue.of(keys, "queue");
+        DistributedQueue<String> claims = DistributedQueue.of(keys, "claims");
+        DistributedQueue<String> backlog = DistributedQueue.of(keys, "backlog");
+        for (long items = store.client().count("backlog/"); items < timer.pick(10, 2_000); items++) {
+            backlog.add("job");
+        }
         Map<String, Timer.Action> recipes = ImmutableMap.of(
                 "read lock",
                 () -> DistributedReadWriteLock.of(client, "shared")
@@ -100,6 +106,10 @@ final class OwnClient implements ClientRows.JavaClient {
                     queue.add("job");
                     queue.take();
                 },
+                "add to a queue, claim and complete",
+                () -> work(claims),
+                "claim and complete with a backlog",
+                () -> work(backlog),
                 "register a service",
                 () -> ServiceRegistry.of(client, "service")
                         .register("" + store.newId(), "address")
@@ -118,6 +128,13 @@ final class OwnClient implements ClientRows.JavaClient {
                 timer.get("start a watched cache", WatchedCache.of(keys, Data.STORED)::start)) {
             expect("cached keys", store.client().count(Data.STORED), (long)
                     cache.snapshot().size());
+        }
+    }
+
+    private static void work(DistributedQueue<String> queue) throws InterruptedException {
+        queue.add("job");
+        try (Claim<String> job = queue.claim()) {
+            job.complete();
         }
     }
 

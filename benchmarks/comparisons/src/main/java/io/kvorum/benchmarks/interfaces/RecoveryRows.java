@@ -47,6 +47,11 @@ public final class RecoveryRows {
                         size,
                         stores,
                         (store, timer) -> CommandRows.ctl(store, timer).run("snapshot save", snapshot(store)));
+                turns.cold(
+                        CommandRows.API,
+                        size,
+                        stores,
+                        (store, timer) -> listAll(store, store.equals(stores.get(0)), timer));
                 turns.cold(API, size, stores, RecoveryRows::join);
                 turns.cold(API, size, stores, RecoveryRows::restarts);
                 for (Store store : stores) {
@@ -81,6 +86,16 @@ public final class RecoveryRows {
                             Tool.prints(EmbeddedStart.DONE),
                             EmbeddedStart.class.getName(),
                             unused.directory().resolve("data"));
+        }
+    }
+
+    /** Without {@code du}, an operator would list the keys. */
+    private static void listAll(Store store, boolean hasDu, Timer timer) throws Exception {
+        Tool ctl = CommandRows.ctl(store, timer.named(command -> "du, beside a list of the keys"));
+        if (hasDu) {
+            ctl.run("du", Data.STORED);
+        } else {
+            ctl.run("get", "--prefix", "--keys-only", Data.STORED);
         }
     }
 

@@ -56,6 +56,30 @@ public final class RpcRows {
         }
     }
 
+    /** Times only the calls that read or write the disk, over gRPC. */
+    public static void measureKeys(String api, List<Product> products, Turns turns)
+            throws IOException, InterruptedException {
+        try (Closer closer = Closer.create()) {
+            List<Store> stores = Store.start(products, closer);
+            for (Store store : stores) {
+                turns.warmUp(store.server());
+            }
+            for (Size size : Size.values()) {
+                for (Store store : stores) {
+                    store.fill(Data.STORED, turns.untimed(size).pick(1_000, 100_000), 0);
+                }
+                for (Calls calls :
+                        List.<Calls>of(AdminCalls::upkeep, KeyCalls::reads, KeyCalls::writes, KeyCalls::deletions)) {
+                    turns.warm(
+                            api,
+                            size,
+                            stores,
+                            (store, timer) -> calls.run(store, new Caller(new GrpcWire(store.channel()), "", timer)));
+                }
+            }
+        }
+    }
+
     private static void run(List<Script> scripts, Size size, List<Store> stores, Turns turns)
             throws InterruptedException {
         for (Map.Entry<String, Function<Store, Wire>> protocol : PROTOCOLS.entrySet()) {

@@ -44,13 +44,14 @@ final class CompareInterfacesTest {
     @Tag("deep")
     @Timeout(1800)
     void theOtherGroupsPassTheirChecks() throws IOException {
-        assertThat(run("--only=secured,v2,client,commands,recovery,growth,load,young,cluster"))
+        assertThat(run("--only=secured,encrypted,v2,client,commands,recovery,growth,load,young,cluster"))
                 .as(progress.toString())
                 .isZero();
 
         assertThat(table.toString())
                 .contains(
                         "| JSON, secured | Put |",
+                        "| gRPC, encrypted | Put |",
                         "| v2 | set |",
                         "| Java client | lock and unlock |",
                         "| kvorumctl | make-mirror |",

@@ -37,7 +37,7 @@ final class WatchFeed implements Component {
 
     /** Checks for expired identities once per election timeout. */
     void checkAccessPeriodically() {
-        core.runtime.schedule(core.applyLane, core.config.timing().electionTimeout(), () -> {
+        core.runtime.scheduleTick(core.applyLane, core.config.timing().electionTimeout(), () -> {
             hub.checkAccess();
             checkAccessPeriodically();
         });

@@ -40,6 +40,17 @@ public interface NodeRuntime {
     Cancellable schedule(Lane lane, Duration delay, Runnable task);
 
     /**
+     * Like {@link #schedule}, for the next run of a periodic task. The delay may be up to half a period shorter or longer, so that the
+     * periodic tasks of an idle member wake its threads together. On average, the runs are at least a period apart.
+     *
+     * @param period positive
+     * @since 1.20
+     */
+    default Cancellable scheduleTick(Lane lane, Duration period, Runnable task) {
+        return schedule(lane, period, task);
+    }
+
+    /**
      * A generator for one purpose (jitter of election timeouts, ids); seeded in simulation. The same purpose continues
      * the same sequence. The generator itself is for one lane.
      */

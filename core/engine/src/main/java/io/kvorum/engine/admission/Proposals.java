@@ -445,7 +445,7 @@ public final class Proposals implements Component {
     }
 
     private void scheduleSweep(Lane lane) {
-        runtime.schedule(lane, SWEEP_INTERVAL, () -> {
+        runtime.scheduleTick(lane, SWEEP_INTERVAL, () -> {
             sweep();
             if (!stopped) {
                 scheduleSweep(lane);

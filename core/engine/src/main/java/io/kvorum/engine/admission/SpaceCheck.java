@@ -302,6 +302,6 @@ public final class SpaceCheck {
     private void sample(Lane lane) {
         measure();
         alarmLog.update(activeAlarms.get());
-        runtime.schedule(lane, SAMPLE_INTERVAL, () -> sample(lane));
+        runtime.scheduleTick(lane, SAMPLE_INTERVAL, () -> sample(lane));
     }
 }

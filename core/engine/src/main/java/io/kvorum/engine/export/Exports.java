@@ -123,7 +123,7 @@ public final class Exports implements Component {
     /** Starts the periodic work. Called once, on the starting thread, before consensus starts. */
     public void start(ReadGate readGate) {
         gate = readGate;
-        runtime.schedule(lane, TICK, this::tick);
+        runtime.scheduleTick(lane, TICK, this::tick);
     }
 
     private CompletionStage<Void> barrier() {
@@ -193,7 +193,7 @@ public final class Exports implements Component {
         save();
         release();
         drivers.forEach(ExporterDriver::updateMeters);
-        runtime.schedule(lane, TICK, this::tick);
+        runtime.scheduleTick(lane, TICK, this::tick);
     }
 
     /** Unchanged positions are repeated for members that have joined or missed a message. */

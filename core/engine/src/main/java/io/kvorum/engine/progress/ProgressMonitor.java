@@ -307,7 +307,7 @@ public final class ProgressMonitor implements Component {
         }
         memory.update(peers);
         listener.accept(condition);
-        runtime.schedule(lane, interval, () -> tick(sources, listener));
+        runtime.scheduleTick(lane, interval, () -> tick(sources, listener));
     }
 
     /** A member that would refuse its services' inner calls leaves their background work to others. */

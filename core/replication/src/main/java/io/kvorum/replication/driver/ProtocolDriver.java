@@ -283,7 +283,7 @@ public final class ProtocolDriver implements Consensus {
     }
 
     private void scheduleTick(ProtocolLoop loop) {
-        runtime.schedule(protocolLane, Duration.ofMillis(settings.heartbeatMilliseconds()), () -> {
+        runtime.scheduleTick(protocolLane, Duration.ofMillis(settings.heartbeatMilliseconds()), () -> {
             if (!closed) {
                 loop.tick();
                 scheduleTick(loop);

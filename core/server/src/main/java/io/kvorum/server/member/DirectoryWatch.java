@@ -52,12 +52,12 @@ public final class DirectoryWatch {
         if (directory.isReplaced()) {
             runtime.halt(reason(directory), null);
         } else {
-            runtime.schedule(lane, CHECK_INTERVAL, this::check);
+            runtime.scheduleTick(lane, CHECK_INTERVAL, this::check);
         }
     }
 
     private void measure() {
         setAsideBytes = directory.setAsideBytes();
-        runtime.schedule(lane, MEASURE_INTERVAL, this::measure);
+        runtime.scheduleTick(lane, MEASURE_INTERVAL, this::measure);
     }
 }

@@ -119,6 +119,11 @@ public final class StorageCpuTime {
             return runtime.schedule(lane instanceof TimedLane timed ? timed.lane() : lane, delay, timed(task));
         }
 
+        @Override
+        public Cancellable scheduleTick(Lane lane, Duration period, Runnable task) {
+            return schedule(lane, period, task);
+        }
+
         Runnable timed(Runnable task) {
             return () -> {
                 long begun = threads.getCurrentThreadCpuTime();

@@ -53,6 +53,11 @@ public class ForwardingRuntime implements NodeRuntime {
     }
 
     @Override
+    public Cancellable scheduleTick(Lane lane, Duration period, Runnable task) {
+        return member.scheduleTick(lane, period, task);
+    }
+
+    @Override
     public RandomGenerator random(String purpose) {
         return member.random(purpose);
     }

@@ -60,6 +60,7 @@ public final class ThreadedNodeRuntime implements NodeRuntime, AutoCloseable {
 
     private final Map<String, RandomGenerator> generators = new ConcurrentHashMap<>();
     private final Timers timers = new Timers();
+    private final Ticks ticks = new Ticks(System.nanoTime());
     private final CompletableFuture<Halt> halted = new CompletableFuture<>();
     private boolean closed;
 
@@ -212,6 +213,11 @@ public final class ThreadedNodeRuntime implements NodeRuntime, AutoCloseable {
     @Override
     public Cancellable schedule(Lane lane, Duration delay, Runnable task) {
         return timers.schedule(lane, delay, ContextLoaders.bind(task));
+    }
+
+    @Override
+    public Cancellable scheduleTick(Lane lane, Duration period, Runnable task) {
+        return schedule(lane, ticks.delay(period, System.nanoTime()), task);
     }
 
     @Override

@@ -31,11 +31,18 @@ public final class OfflineStorage extends StorageDecorator {
 
     /** Loads the state as it is stored now. The state that the previous call returned must no longer be used. Blocks on disk I/O. */
     public ReplicatedState openState() {
-        SpilledRows.discard(this);
-        ReplicatedState state =
-                new ReplicatedState(ReplicatedState.marked(backend, List.of()), StateContext.alone(), index);
+        ReplicatedState state = openLastState();
         index = IndexSource.continuing(state.keys(), state.leases().unordered());
         return state;
+    }
+
+    /** The same, but keeps no reference to the index, so that its heap is free once the caller has dropped the state. */
+    public ReplicatedState openLastState() {
+        SpilledRows.discard(this);
+        RestoredHistory history = index.read(backend);
+        index = ALL_ROWS;
+        return new ReplicatedState(
+                ReplicatedState.marked(backend, List.of()), StateContext.alone(), storage -> history);
     }
 
     @Override

@@ -61,6 +61,17 @@ final class OfflineStorageTest {
         assertIsStoredState(second, KEYS - 1);
     }
 
+    /** The member that a tool then starts needs that heap for its own index. */
+    @Test
+    void theLastStatesIndexIsNotKept() {
+        load();
+        offline.openLastState();
+
+        offline.openState();
+
+        assertThat(target.rowsRead()).isGreaterThanOrEqualTo(KEYS);
+    }
+
     @Test
     void aDirectChangeOfTheHistoryIsSeen() {
         load();

@@ -241,7 +241,7 @@ public final class Restoration {
                 OfflineStorage storage,
                 Optional<CheckpointFiles> checkpoints,
                 Configuration configuration) {
-            ReplicatedState restored = storage.openState();
+            ReplicatedState restored = storage.openLastState();
             Membership founders = RestoredOrigin.record(restored, founder.members());
             storage.flush().toCompletableFuture().join();
             checkpoints.ifPresent(files -> OfflineCheckpoint.writeIfDue(

@@ -2,6 +2,7 @@ package io.kvorum.state.mvcc;
 
 import com.google.protobuf.ByteString;
 import io.kvorum.api.answer.Rows;
+import io.kvorum.api.error.KvorumException;
 import io.kvorum.api.kvorumpb.PrefixSpace;
 import io.kvorum.api.kvorumpb.SpacePosition;
 import io.kvorum.api.kvorumpb.SpaceRequest;
@@ -85,15 +86,23 @@ public final class SpaceScan {
         while (true) {
             long since = store.epoch().await();
             SpaceScan scan = new SpaceScan(store, request, versionsMax);
-            int read = store.readable(scan.revision, since, () -> {
-                store.index().ascend(unread.from(), unread.to(), scan::visit);
-                return scan.readRows(limits.rowBytes());
-            });
-            if (read == scan.versions.size()) {
-                return scan.response();
+            try {
+                int read = store.readable(scan.revision, since, () -> {
+                    store.index().ascend(unread.from(), unread.to(), scan::visit);
+                    return scan.readRows(limits.rowBytes());
+                });
+                if (read == scan.versions.size()) {
+                    return scan.response();
+                }
+                // A page can only end in key order, so one whose rows were larger than estimated starts again.
+                versionsMax = Math.max(1, read / 2);
+            } catch (KvorumException overtaken) {
+                if (versionsMax <= VERSIONS_MIN) {
+                    throw overtaken;
+                }
+                // A shorter page fits between two compactions.
+                versionsMax = Math.max(VERSIONS_MIN, scan.versions.size() / 4);
             }
-            // A page can only end in key order, so one whose rows were larger than estimated starts again.
-            versionsMax = Math.max(1, read / 2);
         }
     }
 

@@ -12,6 +12,7 @@ import io.kvorum.spi.consensus.Member;
 import io.kvorum.spi.consensus.Membership;
 import io.kvorum.spi.storage.StorageBackend;
 import io.kvorum.spi.storage.WriteBatch;
+import io.kvorum.state.mvcc.IndexSource;
 import io.kvorum.state.part.Replacement;
 import io.kvorum.tck.FixedStorageContext;
 import io.kvorum.tck.sim.SimulatedRuntime;
@@ -91,7 +92,7 @@ class ClusterStateTest {
 
         ClusterState again = new ClusterState();
         Replacement stored = again.beginReplacement();
-        stored.addAll(ClusterState.KEYSPACE, backend, Optional.empty());
+        stored.addAll(ClusterState.KEYSPACE, backend, IndexSource.of(Optional.empty()));
         stored.takeOver();
 
         assertThat(again.view()).isEqualTo(state.view());

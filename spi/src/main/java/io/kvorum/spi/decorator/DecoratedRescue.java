@@ -1,6 +1,8 @@
 package io.kvorum.spi.decorator;
 
 import io.kvorum.spi.Bytes;
+import io.kvorum.spi.ComponentException;
+import io.kvorum.spi.NewerDataException;
 import io.kvorum.spi.storage.KeyRange;
 import io.kvorum.spi.storage.Keyspace;
 import io.kvorum.spi.storage.LoadedRows;
@@ -16,6 +18,7 @@ import io.kvorum.spi.storage.StorageSnapshot;
 import io.kvorum.spi.storage.StorageStats;
 import io.kvorum.spi.storage.WriteBatch;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -69,7 +72,10 @@ final class DecoratedRescue implements RescuedStorage {
         loose = row;
         try {
             return Optional.ofNullable(get(row.keyspace(), row.key()));
-        } catch (StorageException damaged) {
+        } catch (ComponentException | NewerDataException missingKey) {
+            throw missingKey;
+        } catch (RuntimeException rejected) {
+            // The keyspace may be a wrong guess, which a decorator that is no codec can report in any way.
             return Optional.empty();
         } finally {
             loose = null;
@@ -127,7 +133,7 @@ final class DecoratedRescue implements RescuedStorage {
         Optional.ofNullable(rescued).ifPresent(RescuedStorage::close);
     }
 
-    /** Its own snapshot, because the rows never change. */
+    /** Its own snapshot, because the rows never change: writes are discarded, as in a view. */
     private final class Backend implements StorageBackend, StorageSnapshot {
         @Override
         public @Nullable Bytes get(Keyspace keyspace, Bytes key) {
@@ -164,13 +170,11 @@ final class DecoratedRescue implements RescuedStorage {
         }
 
         @Override
-        public void apply(WriteBatch batch) {
-            throw readOnly();
-        }
+        public void apply(WriteBatch batch) {}
 
         @Override
         public CompletionStage<Void> flush() {
-            throw readOnly();
+            return CompletableFuture.completedFuture(null);
         }
 
         @Override

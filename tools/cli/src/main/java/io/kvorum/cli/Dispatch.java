@@ -31,7 +31,7 @@ public final class Dispatch {
         Parser.Chosen chosen = Parser.choose(root, invocation.arguments());
         String word = chosen.command().action() == null ? chosen.word() : null;
         // For an unknown subcommand, etcdctl prints the group's usage and exits with status 0 (T4), as if it had run.
-        if (word != null) {
+        if (word != null && !(word.equals("help") && !chosen.command().equals(root))) {
             throw Mistakes.unknownCommand(chosen.command(), word, invocation);
         }
         CommandLine line;

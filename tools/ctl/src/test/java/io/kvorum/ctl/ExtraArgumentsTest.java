@@ -115,6 +115,7 @@ final class ExtraArgumentsTest {
                 .contains("etcdutl snapshot status");
         assertThat(v2("etcdctl", "auth enabel")).isEqualTo(new Result(3, "No help topic for 'enabel'\n"));
         assertThat(v3("etcdctl", "auth").status()).isZero();
+        assertThat(v3("etcdctl", "auth help")).isEqualTo(v3("etcdctl", "auth"));
         assertThat(v2("etcdctl", "auth").status()).isZero();
     }
 

@@ -29,7 +29,9 @@ record InheritedFile(String name, boolean creates, Findings own) {
     private boolean maySelectDecorator(PluginRegistry registry) {
         String text;
         try {
-            text = new String(Files.readAllBytes(Path.of(name)), StandardCharsets.UTF_8).toLowerCase(Locale.ROOT);
+            text = new String(Files.readAllBytes(Path.of(name)), StandardCharsets.UTF_8)
+                    .replaceAll("(?m)^[ \\t]*#.*", "")
+                    .toLowerCase(Locale.ROOT);
         } catch (NoSuchFileException | InvalidPathException absent) {
             return false;
         } catch (IOException unreadable) {

@@ -148,7 +148,8 @@ final class ToolSettingsTest {
                         + " ETCD_ON_K8S=yes ETCD_LISTEN_CLIENT_URLS=https://etcd:2379 ETCD_CERT_FILE=missing.pem"
             })
     void theVariablesOfEtcdAndItsScriptsDoNotStopARestore(String assignments, @TempDir Path files) throws IOException {
-        Files.writeString(files.resolve("etcd.conf"), "ETCD_NAME=one\nETCD_DATA_DIR=/var/lib/etcd\n");
+        Files.writeString(
+                files.resolve("etcd.conf"), "# TLS encryption is off\nETCD_NAME=one\nETCD_DATA_DIR=/var/lib/etcd\n");
         Files.writeString(files.resolve("etcd.yml"), "name: one\nkey-that-etcd-ignores: 1\n");
         Map<String, String> variables = Stream.of(assignments.split(" "))
                 .map(assignment -> assignment.split("=", 2))

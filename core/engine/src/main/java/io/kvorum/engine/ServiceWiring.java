@@ -265,7 +265,7 @@ record ServiceWiring(
                         ReplicatedPart.keyspacesOf(core.state.parts()),
                         core.readLanes,
                         hashMeters),
-                new BackupGate(backups, gate, core.leader, core.progress),
+                new BackupGate(backups, gate, core.leader, core.progress, consensus),
                 hashMeters,
                 core.readLanes,
                 core::publishedHeader);

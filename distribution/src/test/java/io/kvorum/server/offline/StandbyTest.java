@@ -293,6 +293,10 @@ final class StandbyTest {
                 standby.client(), status -> status.getErrorsList().toString().contains("does not continue"));
         assertThat(standby.client().kv().range(STALE_READ).getKvs(0).getModRevision())
                 .isEqualTo(11);
+        assertThatThrownBy(() -> ctl(standby, "snapshot save stale.db"))
+                .hasMessageContainingAll("does not continue", "--consistency=s");
+        ctl(standby, "snapshot save stale.db --consistency=s");
+        assertThat(directory.resolve("stale.db")).isNotEmptyFile();
     }
 
     @Test
@@ -423,7 +427,7 @@ final class StandbyTest {
     }
 
     @Test
-    void aPlannedSwitchContinuesTheRevisionsAndAForcedOneSkipsSome() throws IOException {
+    void aPlannedSwitchContinuesWatchesAndNoPromotionRepeatsARevision() throws IOException {
         Kvorum primary = start(archiving());
         primary.client()
                 .lease()
@@ -451,18 +455,26 @@ final class StandbyTest {
                         .out())
                 .endsWith("at revision 2\n");
         Kvorum promoted = start(member("a").cluster("a", Map.of("a", peers.get("a"))));
+        long first;
         try (Watcher watcher = watch(promoted, 2)) {
             assertThat(nextRevision(watcher)).isEqualTo(2);
-            promoted.client()
+            first = promoted.client()
                     .kv()
-                    .put(PutRequest.newBuilder().setKey(KEY).setLease(7).build());
-            assertThat(nextRevision(watcher)).isEqualTo(3);
+                    .put(PutRequest.newBuilder().setKey(KEY).setLease(7).build())
+                    .getHeader()
+                    .getRevision();
+            assertThat(nextRevision(watcher)).isEqualTo(first);
         }
         ctl(promoted, "member add b --peer-urls=" + peers.get("b"));
         Kvorum joined = start(member("b").cluster("b", peers).setting("initial-cluster-state", "existing"));
-        assertThat(joined.client().put("key", "two members")).isEqualTo(4);
-        awaitRevision(promoted.client(), 4);
+        assertThat(joined.client().put("key", "two members")).isEqualTo(first + 1);
+        awaitRevision(promoted.client(), first + 1);
         assertThat(hash(joined)).isEqualTo(hash(promoted));
+
+        assertThat(CommandRun.utl(directory, "promote standby --output=again --index=" + index)
+                        .status())
+                .isZero();
+        assertThat(start(member("again")).client().put("key", "again")).isGreaterThan(first + 1);
 
         assertThat(CommandRun.utl(directory, "promote standby --output=forced --force")
                         .status())

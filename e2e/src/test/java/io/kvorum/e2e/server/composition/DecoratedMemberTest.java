@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -144,6 +145,22 @@ final class DecoratedMemberTest {
         assertThat(utl("migrate", "plain", "--output=again", "--wal-decorators=invert", plugins))
                 .isEmpty();
         assertReads(member("").dataDirectory(directory.resolve("again")).setting("wal-decorators", "invert"));
+    }
+
+    @Test
+    void aRepeatedMigrationUsesNoRevisionTwice() {
+        write(member(""));
+        long newest = 2;
+        for (String copy : List.of("first", "second")) {
+            assertThat(utl("migrate", "data", "--output=" + copy, "--storage=mapdb"))
+                    .isEmpty();
+            try (Kvorum server =
+                    member("").dataDirectory(directory.resolve(copy)).start()) {
+                long revision = server.client().put("key", copy);
+                assertThat(revision).isGreaterThan(newest);
+                newest = revision;
+            }
+        }
     }
 
     @ParameterizedTest

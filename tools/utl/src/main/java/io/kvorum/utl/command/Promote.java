@@ -36,9 +36,9 @@ public final class Promote implements Action {
                         Copies the data of a stopped standby into the data directory of a new cluster's first member. The standby's
                         directory is not modified. Make sure that the old cluster stays down.
                           kvorumutl promote standby.etcd --output=promoted.etcd --index=5120
-                        Either --index or --force is required. With --index, the new cluster continues from the standby's
-                        revision, so clients can resume their watches. With --force, writes may have been lost, so the
-                        new cluster skips their revisions, which makes the clients that have seen them list their keys again.""")
+                        Either --index, which proves that the standby has all writes, or --force is required. The new cluster
+                        skips revisions, so that none is used twice. Clients resume their watches, unless they have seen
+                        a write that the standby lacks.""")
                 .with(NewMember.flags())
                 .with(
                         Flag.number(
@@ -70,13 +70,12 @@ public final class Promote implements Action {
                 requireReached("revision", revision, line.number("revision"));
                 requireIndex(state.applied().index(), line.number("index"));
             }
-            RevisionBump bump = forced ? RevisionBump.ERA : RevisionBump.NONE;
             MemberIdentity member;
             try (StorageSnapshot rows = standby.storage().snapshot();
                     Progress progress = new Progress(invocation)) {
                 SortedRows all = Restore.withProgress(
                         new AllRows(rows, EngineRows.keyspaces()), rows.approximateBytes(), progress);
-                member = files.found(standby.settingsOfCopy(made.settings()), new PromotedState(all, bump));
+                member = files.found(standby.settingsOfCopy(made.settings()), new PromotedState(all));
             }
             invocation
                     .out()
@@ -117,7 +116,7 @@ public final class Promote implements Action {
     }
 
     /** The standby's rows with the new members. */
-    private record PromotedState(SortedRows all, RevisionBump bump) implements MemberFiles.FirstState {
+    private record PromotedState(SortedRows all) implements MemberFiles.FirstState {
         @Override
         public SortedRows rows(Membership founders) {
             return all;
@@ -128,7 +127,7 @@ public final class Promote implements Action {
             WriteBatch batch = new WriteBatch();
             NewHistory.forgetRemovedMembers(storage, batch);
             NewHistory.forgetAlarms(storage, batch);
-            NewHistory.begin(storage.openState(), founders, bump, batch);
+            NewHistory.begin(storage.openState(), founders, RevisionBump.ERA, batch);
             storage.apply(batch);
         }
     }

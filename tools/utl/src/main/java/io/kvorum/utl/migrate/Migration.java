@@ -42,7 +42,7 @@ import java.util.OptionalLong;
  * @param files opens and creates Kvorum's data directories
  * @param place the location of the source data
  * @param withoutLog whether to proceed if the write-ahead log is missing or ends before the database
- * @param revisionBump added to the newest revision; if empty, revisions are skipped only if writes may have been lost
+ * @param revisionBump added to the newest revision; if empty, revisions are skipped, but from or to etcd only if writes may have been lost
  */
 public record Migration(MemberFiles files, Place place, boolean withoutLog, OptionalLong revisionBump) {
     private static final String LOG_BEHIND =
@@ -133,7 +133,8 @@ public record Migration(MemberFiles files, Place place, boolean withoutLog, Opti
                                 + " To change its plug-ins, replace the member. To create a new cluster, pass --initial-cluster or --initial-cluster-token");
             }
             requireLog(source, member);
-            bump(state, BumpFlag.orElse(revisionBump, gap(source, member)));
+            // The source may be an old copy, or an earlier result of this command may have served since.
+            bump(state, BumpFlag.orElse(revisionBump, gap(source, member) == Gap.ALL ? Gap.ALL : Gap.LATER));
             MemberIdentity identity = member.identity();
             Optional<KeptMember> kept = isNewCluster
                     ? Optional.empty()

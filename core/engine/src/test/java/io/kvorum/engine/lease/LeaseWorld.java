@@ -8,6 +8,7 @@ import io.kvorum.api.etcdserverpb.LeaseCheckpointRequest;
 import io.kvorum.api.etcdserverpb.LeaseTimeToLiveResponse;
 import io.kvorum.spi.storage.WriteBatch;
 import io.kvorum.state.lease.LeaseTable;
+import io.kvorum.state.mvcc.IndexSource;
 import io.kvorum.state.part.Replacement;
 import io.kvorum.tck.sim.SimulatedRuntime;
 import io.kvorum.tck.sim.Simulation;
@@ -81,7 +82,7 @@ final class LeaseWorld implements LeaseAuthority, ExpiryProposer {
         clock.useAuthority(this);
         table = new LeaseTable<>(runtime.metrics(), clock);
         Replacement stored = table.beginReplacement();
-        stored.addAll(LeaseTable.LEASES, rows, Optional.empty());
+        stored.addAll(LeaseTable.LEASES, rows, IndexSource.of(Optional.empty()));
         stored.takeOver();
         reads = new LeaseReads(table, clock, this, () -> new Header(1, 2, revision, 3));
     }

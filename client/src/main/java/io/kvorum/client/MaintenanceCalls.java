@@ -59,7 +59,7 @@ public final class MaintenanceCalls {
 
     /**
      * Streams a backup in etcd's snapshot format. The last chunk is the SHA-256 of the others. A member of Kvorum includes every write that
-     * was acknowledged before the call, and refuses it without a leader.
+     * was acknowledged before the call, and refuses it without a leader. A standby lags, and refuses it while it cannot follow its archive.
      */
     public AnswerStream<SnapshotResponse> snapshot(SnapshotRequest request) {
         return calls.stream(

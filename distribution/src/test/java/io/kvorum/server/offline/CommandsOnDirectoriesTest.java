@@ -327,7 +327,9 @@ final class CommandsOnDirectoriesTest {
         assertThat(refused.status()).isEqualTo(1);
         assertThat(directory).isDirectoryNotContaining("glob:**new*");
 
-        CommandRun complete = CommandRun.utl(directory, command + " -o new --wal-dir=log");
+        CommandRun complete = CommandRun.utl(
+                directory,
+                command + " -o new --wal-dir=log" + (command.contains("--storage") ? " --bump-revision=0" : ""));
         assertThat(complete.error()).isEmpty();
         assertThat(complete.status()).isZero();
         CommandRun allowed = CommandRun.utl(directory, command + " -o other --without-log");

@@ -19,7 +19,7 @@ public record BackupGate(
     /** {@code l} or {@code s}, as for a read. Unlike {@code hasleader}, it does not end a download that has begun. */
     private static final String CONSISTENCY = "kvorum-consistency";
 
-    /** Without a leader, a caller that names no consistency gets the local state, as from etcd. So it is on a standby that cannot follow its archive. */
+    /** Without a leader, a caller that names no consistency gets the local state, as from etcd. The same applies to a standby that cannot follow its archive. */
     public void send(RequestContext context, Sink<SnapshotResponse> sink) {
         String consistency = context.metadata(CONSISTENCY).orElse("");
         Runnable send = () -> backups.send(context, sink);

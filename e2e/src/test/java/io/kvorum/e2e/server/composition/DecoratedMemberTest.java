@@ -203,7 +203,8 @@ final class DecoratedMemberTest {
         write(member("invert"));
         String plugins = installPlugin();
 
-        assertThat(utl("migrate", "data", "--output=etcd", plugins)).contains("--storage-decorators=invert");
+        assertThat(utl("migrate", "data", "--output=etcd", plugins))
+                .contains("--storage-decorators=invert", "--bump-revision=0");
         assertThat(directory.resolve("etcd")).doesNotExist();
 
         assertThat(utl("migrate", "data", "--output=plain", "--storage-decorators=", plugins))

@@ -37,7 +37,7 @@ public final class Promote implements Action {
                         directory is not modified. Make sure that the old cluster stays down.
                           kvorumutl promote standby.etcd --output=promoted.etcd --index=5120
                         Either --index, which proves that the standby has all writes, or --force is required. The new cluster
-                        skips revisions, so that none is used twice. Clients resume their watches, unless they have seen
+                        skips revisions, so that none is used twice. Clients resume their v3 watches, unless they have seen
                         a write that the standby lacks.""")
                 .with(NewMember.flags())
                 .with(

@@ -183,7 +183,7 @@ public record Migration(MemberFiles files, Place place, boolean withoutLog, Opti
             if (!member.decoratorFlags().isEmpty()) {
                 throw new ComponentException("the data was written with " + String.join(" ", member.decoratorFlags())
                         + ", and etcd would store it without decorators. If that is intended, first migrate it to a"
-                        + " directory without them, with --storage-decorators= --wal-decorators=");
+                        + " directory without them, with --storage-decorators= --wal-decorators= --bump-revision=0");
             }
             requireLog(source, member);
             bump(state, BumpFlag.orElse(revisionBump, gap(source, member)).offline());

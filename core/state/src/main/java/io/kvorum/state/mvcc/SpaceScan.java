@@ -151,10 +151,14 @@ public final class SpaceScan {
     }
 
     private PrefixSpace.Builder sumOf(Map<ByteString, PrefixSpace.Builder> table, int entryBytes, ByteString prefix) {
-        return table.computeIfAbsent(prefix, first -> {
-            responseBytes += entryBytes + first.size();
-            return PrefixSpace.newBuilder().setPrefix(first);
-        });
+        PrefixSpace.Builder sum = table.get(prefix);
+        if (sum == null) {
+            // A copy, because a substring keeps its whole key in the heap.
+            sum = PrefixSpace.newBuilder().setPrefix(ByteString.copyFrom(prefix.asReadOnlyByteBuffer()));
+            table.put(sum.getPrefix(), sum);
+            responseBytes += entryBytes + prefix.size();
+        }
+        return sum;
     }
 
     /** Returns the number of versions that it has read before it reached the limit. */

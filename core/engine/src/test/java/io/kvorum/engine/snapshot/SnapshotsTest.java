@@ -264,6 +264,11 @@ class SnapshotsTest {
         }
 
         @Override
+        public Cancellable scheduleTick(Lane lane, Duration period, Runnable task) {
+            return () -> {};
+        }
+
+        @Override
         public Clock clock() {
             return runtime.clock();
         }

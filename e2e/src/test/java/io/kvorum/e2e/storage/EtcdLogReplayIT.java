@@ -51,6 +51,7 @@ import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
@@ -97,7 +98,10 @@ final class EtcdLogReplayIT {
 
         Path migrated = Files.createDirectories(directory.resolve("kvorum"));
         Migration.Result result = new Migration(
-                        MemberFiles.ofServer(), new Place(directory.resolve("data"), null, Duration.ofSeconds(10)))
+                        MemberFiles.ofServer(),
+                        new Place(directory.resolve("data"), null, Duration.ofSeconds(10)),
+                        false,
+                        OptionalLong.of(0))
                 .fromEtcd(List.of("--data-dir=" + migrated.resolve("default.etcd")), false);
 
         assertThat(result.fromLog()).isGreaterThan(40);

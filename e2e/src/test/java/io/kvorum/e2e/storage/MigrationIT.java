@@ -45,6 +45,7 @@ final class MigrationIT {
     void moveThereAndBack(EtcdRelease release) throws IOException {
         Path program = release.program();
         int hash;
+        long revision;
         try (RealEtcd etcd = RealEtcd.start(program, folder("first"));
                 GrpcClient client = new GrpcClient(etcd.endpoint())) {
             fill(client);
@@ -63,6 +64,7 @@ final class MigrationIT {
             assertThat(hash(client)).isEqualTo(hash);
             requireAll(server.endpoint(), client);
             client.put("written-by-kvorum", "1");
+            revision = client.get("written-by-kvorum").getKvs(0).getModRevision();
             hash = hash(client);
             server.kill();
         }
@@ -70,7 +72,7 @@ final class MigrationIT {
                 .toEtcd(folder("second").resolve("data"), "", List.of());
         assertThat(back.memberId()).isEqualTo(there.memberId());
         assertThat(back.clusterId()).isEqualTo(there.clusterId());
-        assertThat(back.revision()).isEqualTo(there.revision() + 1);
+        assertThat(back.revision()).isEqualTo(revision).isGreaterThan(there.revision());
         try (RealEtcd etcd = RealEtcd.start(program, folder("second"));
                 GrpcClient client = new GrpcClient(etcd.endpoint())) {
             assertThat(hash(client)).isEqualTo(hash);

@@ -7,6 +7,7 @@ import io.kvorum.api.etcdserverpb.CompactionRequest;
 import io.kvorum.client.EtcdClient;
 import io.kvorum.e2e.fixtures.PackagedServer;
 import io.kvorum.e2e.fixtures.RealEtcd;
+import io.kvorum.e2e.fixtures.Requests;
 import io.kvorum.e2e.fixtures.ServerProcess;
 import io.kvorum.server.Kvorum;
 import io.kvorum.server.offline.MemberFiles;
@@ -59,6 +60,30 @@ final class EtcdDirectoryIT {
                 .contains("at revision 2")
                 .doesNotContain("Warning");
         assertThat(migrate("--output=other", "--without-log")).contains("at revision 2", "Warning");
+    }
+
+    @Test
+    void aRepeatedMigrationReusesNoRevisionAndKeepsTheHistory() throws IOException {
+        writeOneKey(EtcdRelease.DEBIAN);
+        long written = 0;
+        for (String name : List.of("first", "second")) {
+            new Migration(MemberFiles.ofServer(), place()).fromEtcd(output(name), false);
+            try (Kvorum member = Kvorum.embedded()
+                    .dataDirectory(directory.resolve(name))
+                    .port(0)
+                    .start()) {
+                long revision = member.client().put("key", name);
+                assertThat(revision).isGreaterThan(written);
+                written = revision;
+                assertThat(member.client()
+                                .kv()
+                                .range(Requests.range("key", "").setRevision(2).build())
+                                .getKvs(0)
+                                .getValue()
+                                .toStringUtf8())
+                        .isEqualTo("value");
+            }
+        }
     }
 
     @Test

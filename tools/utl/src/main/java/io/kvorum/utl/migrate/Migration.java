@@ -42,7 +42,7 @@ import java.util.OptionalLong;
  * @param files opens and creates Kvorum's data directories
  * @param place the location of the source data
  * @param withoutLog whether to proceed if the write-ahead log is missing or ends before the database
- * @param revisionBump added to the newest revision; if empty, revisions are skipped, but from or to etcd only if writes may have been lost
+ * @param revisionBump added to the newest revision; if empty, revisions are skipped, but for etcd only if writes may have been lost
  */
 public record Migration(MemberFiles files, Place place, boolean withoutLog, OptionalLong revisionBump) {
     private static final String LOG_BEHIND =
@@ -228,12 +228,12 @@ public record Migration(MemberFiles files, Place place, boolean withoutLog, Opti
         return source.isLogBehind() ? List.of(LOG_BEHIND) : List.of();
     }
 
-    /** Call it after the replay. Of a member with other voters, only the database is known to hold nothing but committed writes. */
+    /**
+     * Call it after the replay. Of a member with other voters, only the database is known to hold nothing but committed writes. Even a
+     * complete source needs a gap, because an earlier result of this command may have served since.
+     */
     private static Gap gap(EtcdSource source) {
-        if (SoleMember.mayLag(source.memberId(), source.members())) {
-            return source.replayed() > 0 ? Gap.ALL : Gap.LATER;
-        }
-        return source.isLogBehind() ? Gap.LATER : Gap.NONE;
+        return SoleMember.mayLag(source.memberId(), source.members()) && source.replayed() > 0 ? Gap.ALL : Gap.LATER;
     }
 
     private static Gap gap(Source source, StoppedMember member) {

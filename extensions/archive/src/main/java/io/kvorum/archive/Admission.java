@@ -76,9 +76,8 @@ final class Admission {
         }
         long ownerId = owner.timeline().clusterId();
         History history = catalogue.historyOf(owner.timeline()).orElseThrow();
-        boolean isMigrated = history.head().end().equals(position);
         boolean mayBeOfPeers = hasPeers && history.oldest().revision() >= position.revision();
-        if (ownerId != clusterId || !(isMigrated || mayBeOfPeers)) {
+        if (ownerId != clusterId || !mayBeOfPeers) {
             throw new ComponentException("this member's data was restored, and the archive belongs to cluster "
                     + Long.toHexString(ownerId) + ", which has written it up to "
                     + Positions.describe(owner.newest())

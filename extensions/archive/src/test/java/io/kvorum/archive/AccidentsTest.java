@@ -67,8 +67,9 @@ final class AccidentsTest {
             }
         }
         startRestored(0xc2, Map.of(ArchiveSettings.PREVIOUS_CLUSTER, "c1"), backup, false);
-        // A migration to another storage keeps the position.
-        startRestored(ArchivedCluster.ID, Map.of(), cluster.position(), false);
+        // An exact copy of a stopped cluster may be a drill too.
+        assertThatThrownBy(() -> startRestored(ArchivedCluster.ID, Map.of(), cluster.position(), false))
+                .hasMessageContaining("--archive-accept=" + owner);
 
         new ArchivedCluster(store, 1000, Duration.ofMinutes(1))
                 .replace(Map.of())

@@ -66,7 +66,7 @@ public record PluginNames(
                 written.consensus(),
                 consensus,
                 directory,
-                ". To change it, restore a backup into a new cluster");
+                ". To change it, restore a backup into a new cluster, or promote a standby with kvorumutl promote");
         requireSame("wal", takeOver(written).wal(), wal, directory, CHANGE);
         requireSame("storage", written.storage(), storage, directory, CHANGE);
         if (!written.decorators().equals(decorators)) {

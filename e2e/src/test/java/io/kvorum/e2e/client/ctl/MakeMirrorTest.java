@@ -88,6 +88,18 @@ final class MakeMirrorTest {
     }
 
     @Test
+    void afterACompactionItDoesNotAdviseALaterRevision() {
+        CtlResult.run(endpoint, "compaction", Long.toString(server.client().put("other", "new")));
+
+        CtlResult result = mirror("--dest-prefix=to/ --rev=2")
+                .orTimeout(60, TimeUnit.SECONDS)
+                .join();
+
+        assertThat(result.status()).isOne();
+        assertThat(result.error()).contains("without --rev").doesNotContain("later --rev");
+    }
+
+    @Test
     void itKeepsThemWhenTold() {
         awaitCopy(mirror("--dest-prefix=to/ --extra-keys=keep"));
         assertThat(destination()).isEqualTo("to/a old to/b new to/c old to/d new to/e old to0 old");

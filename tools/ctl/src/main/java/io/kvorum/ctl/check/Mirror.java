@@ -20,6 +20,7 @@ import io.kvorum.cli.process.Pause;
 import io.kvorum.cli.process.Progress;
 import io.kvorum.cli.text.Text;
 import io.kvorum.client.Watcher;
+import io.kvorum.client.error.CompactedException;
 import io.kvorum.client.error.EtcdException;
 import io.kvorum.client.keys.KeyPrefix;
 import io.kvorum.ctl.server.Server;
@@ -87,6 +88,13 @@ final class Mirror {
                 follow(watcher.next().getEventsList());
             }
         } catch (EtcdException failure) {
+            if (failure instanceof CompactedException && !invocation.isExact()) {
+                // The usual advice, a later revision, would skip the missing changes.
+                throw new Failure(
+                        Failure.ERROR,
+                        "the source has compacted or lost changes that the mirror needs;"
+                                + " run the command again without --rev, which compares and copies all keys");
+            }
             throw from.failure(failure);
         }
     }

@@ -113,7 +113,7 @@ public final class ForcedRecovery {
         if (majorityRuns) {
             // This may be a copy of a member's data. A normal start would make it that member of the running cluster.
             String remedy = found.isEmpty()
-                    ? "To start as one of them, remove the flag"
+                    ? "If they have their data, remove the flag to start as one of them"
                     : "An interrupted start with the flag may have removed them; to keep them, replace this member";
             throw new ComponentException(
                     "--force-new-cluster is refused, because a majority of the members is running. "

@@ -137,7 +137,7 @@ final class ArchiveCommandsTest {
         succeed(first + "--data-dir=new");
         serve(home, "new", endpoint -> awaitTimelines(home, 2));
 
-        assertThat(succeed("restore archive --revision=3 --timeline=1 --snapshot-file=3.db"))
+        assertThat(succeed("restore archive --revision=3 --timeline=1 --snapshot-file=3.db --bump-revision=1000000000"))
                 .contains("the revision is now 1000000003", "warning: the archive already has revision ");
         assertThat(succeed(first + "--data-dir=again")).doesNotContain("warning");
     }

@@ -131,12 +131,15 @@ final class ArchiveCommandsTest {
     }
 
     @Test
-    void aFileForEtcdThatReusesTheRevisionsOfAnEarlierRestoreIsReported() throws IOException {
+    void aFileForEtcdPassesTheRevisionsOfAnEarlierRestoreOrWarns() throws IOException {
         copyArchive();
         String first = "restore archive --revision=3 --wal=file --timeline=1 ";
         succeed(first + "--data-dir=new");
         serve(home, "new", endpoint -> awaitTimelines(home, 2));
 
+        assertThat(succeed("restore archive --revision=3 --timeline=1 --snapshot-file=default.db"))
+                .containsPattern("the revision is now \\d{4,5}000000003,")
+                .doesNotContain("warning");
         assertThat(succeed("restore archive --revision=3 --timeline=1 --snapshot-file=3.db --bump-revision=1000000000"))
                 .contains("the revision is now 1000000003", "warning: the archive already has revision ");
         assertThat(succeed(first + "--data-dir=again")).doesNotContain("warning");

@@ -47,15 +47,12 @@ final class ArchiveRestore {
     private final OpenArchive archive;
     private final CommandLine line;
     private final Invocation invocation;
-    private final RevisionBump bump;
     private final List<String> report = new ArrayList<>();
 
     private ArchiveRestore(OpenArchive archive) {
         this.archive = archive;
         this.line = archive.line();
         this.invocation = archive.invocation();
-        RevisionBump requested = BumpFlag.orElse(BumpFlag.given(line), Gap.LATER);
-        this.bump = line.isGiven(SNAPSHOT_FILE) ? requested.offline() : requested;
     }
 
     static void run(OpenArchive archive) throws IOException {
@@ -92,7 +89,7 @@ final class ArchiveRestore {
         List<String> settings = new ArrayList<>(destination.settings());
         PLUGIN_FLAGS.stream().filter(line::isGiven).forEach(flag -> settings.add("--" + flag + "=" + line.text(flag)));
         MemberIdentity member = files.found(settings, new ReplayedState((state, founders) -> {
-            replay(point, state);
+            RevisionBump bump = replay(point, state);
             WriteBatch batch = new WriteBatch();
             NewHistory.forgetRemovedMembers(state.storage(), batch);
             NewHistory.begin(state, founders, bump, batch);
@@ -118,7 +115,7 @@ final class ArchiveRestore {
             RestorePoint point = RestorePoint.of(archive, false);
             try (OutputStream out = StreamTarget.open(line.text(SNAPSHOT_FILE), invocation)) {
                 Workspace.run(archive, state -> {
-                    replay(point, state);
+                    RevisionBump bump = replay(point, state);
                     SnapshotExport.write(state, bump.amount(), out, invocation);
                 });
             }
@@ -132,7 +129,7 @@ final class ArchiveRestore {
         Path parent = Objects.requireNonNull(file.getParent());
         try (Workspace workspace = Workspace.in(parent, archive)) {
             workspace.run(state -> {
-                replay(point, state);
+                RevisionBump bump = replay(point, state);
                 try (VolumeOutputStream out = VolumeOutputStream.create(Volume.local(), workspace.output())) {
                     SnapshotExport.write(state, bump.amount(), out, invocation);
                     out.sync();
@@ -145,7 +142,8 @@ final class ArchiveRestore {
         report.add("created " + line.text(SNAPSHOT_FILE));
     }
 
-    private void replay(RestorePoint point, ReplicatedState state) throws IOException {
+    /** Returns the bump that the caller must apply. */
+    private RevisionBump replay(RestorePoint point, ReplicatedState state) throws IOException {
         Inventory timeline = point.timeline();
         try (ReplayProgress progress = new ReplayProgress(invocation)) {
             Replay replay = new Replay(archive.archive(), timeline, state, progress);
@@ -159,9 +157,28 @@ final class ArchiveRestore {
             report.add("the timeline ends at " + Instant.ofEpochMilli(timeline.endMilliseconds())
                     + "; the cluster was idle or down after that, or its later changes were not archived");
         }
+        RevisionBump bump = bumpFrom(state.keys().currentRevision());
         if (bump.amount() != 0) {
             reportBump(NewHistory.bumped(state, bump.amount()));
         }
+        return bump;
+    }
+
+    /** A file may be meant for etcd, which begins no era, so its revision must pass those of earlier recoveries too. */
+    private RevisionBump bumpFrom(long revision) {
+        if (!line.isGiven(SNAPSHOT_FILE) || BumpFlag.given(line).isPresent()) {
+            return BumpFlag.orElse(BumpFlag.given(line), Gap.LATER);
+        }
+        long step = RevisionBump.DEFAULT;
+        return RevisionBump.exactly(((highestRevision() - revision + step / 2) / step + 1) * step);
+    }
+
+    private long highestRevision() {
+        return archive.catalogue().timelines().stream()
+                .filter(Inventory::isRecoverable)
+                .mapToLong(timeline -> timeline.newest().revision())
+                .max()
+                .orElseThrow();
     }
 
     /** The alarm was about an old member's quota. A new member raises its own if it has to. */
@@ -183,11 +200,7 @@ final class ArchiveRestore {
 
     private void reportBump(long revision) {
         report.add("the revision is now " + revision + ", and earlier revisions are marked as compacted");
-        long highest = archive.catalogue().timelines().stream()
-                .filter(Inventory::isRecoverable)
-                .mapToLong(timeline -> timeline.newest().revision())
-                .max()
-                .orElseThrow();
+        long highest = highestRevision();
         if (highest >= revision) {
             report.add("warning: the archive already has revision " + highest
                     + "; if it is from an earlier restore and clients have seen it, restore all members again with a"

@@ -170,7 +170,8 @@ final class ArchiveRestore {
             return BumpFlag.orElse(BumpFlag.given(line), Gap.LATER);
         }
         long step = RevisionBump.DEFAULT;
-        return RevisionBump.exactly(((highestRevision() - revision + step / 2) / step + 1) * step);
+        long lead = Math.max(0, highestRevision() - revision);
+        return RevisionBump.exactly((Math.round((double) lead / step) + 1) * step);
     }
 
     private long highestRevision() {

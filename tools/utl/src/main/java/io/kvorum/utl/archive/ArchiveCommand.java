@@ -52,7 +52,7 @@ public final class ArchiveCommand {
                                           kvorumutl archive restore /backup/kvorum --at="15m ago" --data-dir=restored.etcd
                                         A time is in RFC 3339 format, local ("2026-12-22 14:03") or relative ("15m ago"). By default,
                                         the members skip the lost revisions, so that clients that have seen them reload their caches.
-                                        A snapshot file may be meant for etcd, so its revision is increased past all in the archive instead.""")
+                                        A snapshot file may be meant for etcd, so its revision is instead raised past every one in the archive.""")
                                 .with(
                                         Flag.string("at", "restore the state at this time"),
                                         Flag.number("revision", "restore the state at this revision"),

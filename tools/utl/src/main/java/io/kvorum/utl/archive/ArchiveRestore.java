@@ -17,6 +17,7 @@ import io.kvorum.host.ImageVolumes;
 import io.kvorum.server.offline.MemberFiles;
 import io.kvorum.server.offline.MemberIdentity;
 import io.kvorum.spi.ComponentException;
+import io.kvorum.spi.export.ExportPosition;
 import io.kvorum.spi.storage.WriteBatch;
 import io.kvorum.spi.volume.Volume;
 import io.kvorum.spi.volume.VolumeOutputStream;
@@ -176,8 +177,8 @@ final class ArchiveRestore {
 
     private long highestRevision() {
         return archive.catalogue().timelines().stream()
-                .filter(Inventory::isRecoverable)
-                .mapToLong(timeline -> timeline.newest().revision())
+                .flatMap(Inventory::positions)
+                .mapToLong(ExportPosition::revision)
                 .max()
                 .orElseThrow();
     }

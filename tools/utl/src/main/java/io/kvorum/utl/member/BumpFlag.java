@@ -15,8 +15,8 @@ public final class BumpFlag {
             '\0',
             Flag.Kind.UINT,
             "",
-            "increase the revision by exactly this amount and mark it as compacted; if not given, the revision jumps when Kvorum"
-                    + " starts, so that none is used twice",
+            "increase the revision by exactly this amount and mark it as compacted; if not given, revisions that clients"
+                    + " may have seen elsewhere are skipped",
             false);
 
     private BumpFlag() {}

@@ -181,14 +181,22 @@ public final class DataDirectory implements AutoCloseable {
 
     /** Keeps an identity durably; returns when it would survive a power loss. */
     public synchronized void write(NodeIdentity newIdentity) {
+        write(() -> replaceIdentity(newIdentity));
+    }
+
+    private void replaceIdentity(NodeIdentity newIdentity) throws IOException {
+        if (identity.isEmpty()) {
+            former.writeNotice();
+        }
+        Volumes.replace(volume, places.identity(), newIdentity.encode());
+        identity = Optional.of(newIdentity);
+        leaveTraces();
+    }
+
+    private void write(Step step) {
         requireInPlace();
         try {
-            if (identity.isEmpty()) {
-                former.writeNotice();
-            }
-            Volumes.replace(volume, places.identity(), newIdentity.encode());
-            identity = Optional.of(newIdentity);
-            leaveTraces();
+            step.run();
         } catch (IOException failure) {
             throw new ComponentException("cannot write to data directory " + directory + ": " + failure, failure);
         }
@@ -202,9 +210,10 @@ public final class DataDirectory implements AutoCloseable {
         }
     }
 
-    /** Records the eras in the identity file, if there is one. */
+    /** Records the eras in the identity file, if there is one. They are a copy of the storage's, so a full disk postpones that. */
     public synchronized void noteEras(String text) {
-        identity.filter(present -> !present.eras().equals(text)).ifPresent(present -> write(present.withEras(text)));
+        identity.filter(present -> !present.eras().equals(text))
+                .ifPresent(present -> write(() -> unlessFull(() -> replaceIdentity(present.withEras(text)))));
     }
 
     /** A founder's log holds the membership by now, so its next start is a restart (C62). A joining member may have to ask again. */

@@ -97,6 +97,24 @@ final class DirectoryCrashTest {
     }
 
     @Test
+    void aFullDiskPostponesTheRecordOfAnEra() {
+        SimulatedDisk disk = new SimulatedDisk(new SplittableRandom(0));
+        DataDirectory directory = open(disk);
+        directory.write(BEGUN);
+        disk.setCapacity(disk.used());
+
+        directory.noteEras("era");
+        assertThat(directory.identity()).contains(BEGUN);
+
+        disk.setCapacity(Long.MAX_VALUE);
+        disk.crash(CrashLoss.ALL_UNSYNCED);
+        DataDirectory restarted = open(disk);
+        assertThat(restarted.identity()).contains(BEGUN);
+        restarted.noteEras("era");
+        assertThat(restarted.identity()).contains(BEGUN.withEras("era"));
+    }
+
+    @Test
     void aFullDiskDoesNotPreventTheFirstStartThatRecordsTheLogDirectory(@TempDir Path logDirectory) {
         SimulatedDisk disk = new SimulatedDisk(new SplittableRandom(0));
         DataDirectory directory = DataDirectory.open(

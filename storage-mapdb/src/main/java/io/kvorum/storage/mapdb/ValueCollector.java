@@ -85,6 +85,7 @@ final class ValueCollector {
             } else {
                 scheduled.set(false);
                 reclaim(true);
+                finishDeadActiveFile();
             }
         } catch (IOException failed) {
             LOG.warn("cannot reclaim space in the value files; check the free disk space: {}", failed.toString());
@@ -97,6 +98,19 @@ final class ValueCollector {
     private void retry() {
         scheduled.set(false);
         wake();
+    }
+
+    /** After most values were deleted, the active file may be most of the store, and no write may come to fill it. Causes another run. */
+    private void finishDeadActiveFile() throws IOException {
+        Generation generation = storage.usable();
+        ValueFiles values = generation.values();
+        if (isWorthReclaiming(values.activeFile().deadBytes(), values.fileBytes())) {
+            storage.write(generation, values::finishActiveFile);
+        }
+    }
+
+    private static boolean isWorthReclaiming(long dead, long bytes) {
+        return dead > DEAD_BYTES_MIN && dead > bytes * DEAD_SHARE_MAX;
     }
 
     private boolean relocateEmptiest() throws IOException {
@@ -114,7 +128,7 @@ final class ValueCollector {
                 values.finished().stream().filter(file -> file.liveBytes() > 0).toList();
         long bytes = inUse.stream().mapToLong(ValueFile::bytes).sum();
         long dead = inUse.stream().mapToLong(ValueFile::deadBytes).sum();
-        return dead > DEAD_BYTES_MIN && dead > bytes * DEAD_SHARE_MAX
+        return isWorthReclaiming(dead, bytes)
                 ? inUse.stream().max(Comparator.comparingDouble(ValueCollector::deadShare))
                 : Optional.empty();
     }

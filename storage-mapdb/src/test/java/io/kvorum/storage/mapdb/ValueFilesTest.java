@@ -19,6 +19,7 @@ import io.kvorum.storage.mapdb.disk.StorageSettings;
 import io.kvorum.storage.mapdb.page.JournaledVolume;
 import io.kvorum.storage.mapdb.page.PageStore;
 import io.kvorum.storage.mapdb.tree.Tree;
+import io.kvorum.storage.mapdb.value.ValueFiles;
 import io.kvorum.tck.FaultyVolume;
 import io.kvorum.tck.FixedStorageContext;
 import java.io.IOException;
@@ -34,6 +35,8 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.mapdb.DBMaker;
 
 /** Large values: what they cost on disk, how their space is reclaimed, and what happens when their files fail. */
@@ -155,6 +158,28 @@ final class ValueFilesTest {
             assertThat(Files.readAllBytes(store.valueFiles().get(0)))
                     .endsWith(value)
                     .hasSizeLessThan(value.length + 64);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void sto10_theNewestFileIsReclaimedWithoutFurtherWrites(int kept) throws IOException {
+        byte[] noise = new byte[1 << 20];
+        new Random(1).nextBytes(noise);
+        try (SimulatedStore store = new SimulatedStore(files, directory)) {
+            // Only a large store has files above the amount of dead space that is always tolerated.
+            ValueFiles values = ((MapDbStorage) store.storage).usable().values();
+            int rows = 0;
+            do {
+                store.storage.apply(new WriteBatch().put(ROWS, StorageMeasurement.key(rows++), Bytes.wrap(noise)));
+            } while (values.activeFile().bytes() < 6L << 20);
+            store.delete(range(0, rows - kept));
+            store.flush();
+            store.settle();
+
+            assertThat(store.valueFileBytes() >> 20).isEqualTo(kept);
+            assertThat(store.storage.get(ROWS, StorageMeasurement.key(rows - 1)))
+                    .isEqualTo(kept == 0 ? null : Bytes.wrap(noise));
         }
     }
 

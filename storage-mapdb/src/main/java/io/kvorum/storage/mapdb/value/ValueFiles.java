@@ -174,7 +174,8 @@ public final class ValueFiles {
         return reference;
     }
 
-    private ValueFile activeFile() {
+    /** The file to which records are appended; empty before its first one. */
+    public ValueFile activeFile() {
         return files.getOrDefault(active, empty(active));
     }
 

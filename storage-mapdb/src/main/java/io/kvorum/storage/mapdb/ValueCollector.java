@@ -78,6 +78,7 @@ final class ValueCollector {
             if (storage.space().isLow()) {
                 // Delete the files without live records first: relocation may need their space.
                 reclaim(true);
+                finishDeadActiveFile();
             }
             if (relocateEmptiest()) {
                 reclaim(false);
@@ -85,7 +86,7 @@ final class ValueCollector {
             } else {
                 scheduled.set(false);
                 reclaim(true);
-                finishDeadActiveFile();
+                finishDeadActiveFile(); // Last, because deleted files raise its share. It causes another run.
             }
         } catch (IOException failed) {
             LOG.warn("cannot reclaim space in the value files; check the free disk space: {}", failed.toString());
@@ -100,7 +101,7 @@ final class ValueCollector {
         wake();
     }
 
-    /** After most values were deleted, the active file may be most of the store, and no write may come to fill it. Causes another run. */
+    /** After most values were deleted, the active file may be most of the store, and no write may come to fill it. */
     private void finishDeadActiveFile() throws IOException {
         Generation generation = storage.usable();
         ValueFiles values = generation.values();

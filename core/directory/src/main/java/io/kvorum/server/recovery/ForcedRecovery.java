@@ -67,7 +67,8 @@ public final class ForcedRecovery {
 
     /**
      * The only voter has every acknowledged write, unless its directory is a copy, which has its own check. But after an earlier recovery,
-     * another member may have served alone too, with higher revisions. The identity file names an era before the storage has flushed it.
+     * another member may have served alone too, with higher revisions. Unless the disk is full, the identity file names an era
+     * before the storage has flushed it.
      */
     private void requireEra(Engine engine) {
         // A forced start commits the tail of the log, where the others may have committed other entries.

@@ -14,6 +14,7 @@ import io.kvorum.api.etcdserverpb.RangeResponse;
 import io.kvorum.api.etcdserverpb.StatusRequest;
 import io.kvorum.e2e.fixtures.ManyKeys;
 import io.kvorum.e2e.fixtures.Requests;
+import io.kvorum.state.retry.RetryWindow;
 import io.kvorum.testing.Await;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -110,7 +111,9 @@ record FinalChecks(Run run, Connection operator, Conditions.Settings settings, D
         long least = live + payload * data.entropy() / 32 + run.preparedBytes / 4;
         // The keys of the last deletion stay until a later revision is compacted.
         long overhead = 304 * live + (long) data.keys() * (64 + data.padding()) + 16L * MIB;
-        long most = 3 * (run.preparedBytes + payload) + overhead;
+        // The responses to a flood of request IDs are live data for 15 minutes.
+        long remembered = run.conditions.episodes().contains(Episode.LEAKS) ? RetryWindow.BYTES_MAX : 0;
+        long most = 3 * (run.preparedBytes + payload) + overhead + remembered;
         var request = StatusRequest.getDefaultInstance();
         Function<Connection, Long> size =
                 member -> member.maintenance().status(request).getDbSizeInUse();

@@ -172,9 +172,10 @@ public final class ForcedRecovery {
                 && peer.members().size() == 1
                 && peer.find(peer.answering()).isPresent()
                 && own.find(peer.answering()).isEmpty()) {
-            throw new ComponentException("--force-new-cluster is refused, because member " + peer.answering()
-                    + " has been forced too, so they would serve different data. Keep one of them: stop the other, move its"
-                    + " data away, and add it as a new member");
+            throw new ComponentException(
+                    "--force-new-cluster is refused, because member " + peer.answering()
+                            + " has been forced too, so they would serve different data. Removing the flag does not undo that. Keep"
+                            + " the one with the newest data: stop the others, move their data away, and add them as new members");
         }
     }
 

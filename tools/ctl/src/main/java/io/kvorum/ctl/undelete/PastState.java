@@ -89,7 +89,10 @@ final class PastState {
                     + currentRevision + "; changes up to the requested time may be missing";
             if (!acceptsIncomplete && !archiveOnly) {
                 throw new Failure(
-                        Failure.ERROR, shortfall + ". Use --revision, or add --" + Undelete.ACCEPT_INCOMPLETE);
+                        Failure.ERROR,
+                        shortfall
+                                + ". If a restore has ended that timeline, name it with --timeline. Otherwise use --revision, or add --"
+                                + Undelete.ACCEPT_INCOMPLETE);
             }
             print("Warning: " + shortfall);
         }
